@@ -1,6 +1,8 @@
 package io.faultline.model;
 
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// How kinds of things, and the parts of observations, are called in scenario files and reports: by
 /// their Java names in kebab-case. Settings keep theirs.
@@ -13,6 +15,9 @@ public final class Kind {
                     return kebab(kind.getSimpleName());
                 }
             };
+
+    /// By the names in Java; looked up, never iterated.
+    private static final Map<String, String> CONSTANT_NAMES = new ConcurrentHashMap<>();
 
     private Kind() {}
 
@@ -28,7 +33,8 @@ public final class Kind {
 
     /// The name of a constant of an enum: `strict-majority` for `STRICT_MAJORITY`.
     public static String name(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return CONSTANT_NAMES.computeIfAbsent(
+                constant.name(), it -> it.toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 
     /// Turns `camelCase` into `camel-case`.

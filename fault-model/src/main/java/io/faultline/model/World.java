@@ -52,6 +52,8 @@ public final class World implements PartContext {
     private final Network network;
     private final List<Node> partitionNodes;
     private final Node coordinatorNode;
+    private final List<Node> nodes;
+    private final Map<String, Node> namedNodes = new HashMap<>(); // looked up, never iterated
     private final Truth truth;
     private final Succession succession = new Succession();
     private final List<Consumer<List<Partition>>> introductions = new ArrayList<>();
@@ -88,6 +90,10 @@ public final class World implements PartContext {
                         partitionNodes.size(),
                         topology.location(Topology.COORDINATOR),
                         network);
+        nodes = Stream.concat(partitionNodes.stream(), Stream.of(coordinatorNode)).toList();
+        if (!topology.names().isEmpty()) {
+            partitionNodes.forEach(it -> namedNodes.put(it.id().name(), it));
+        }
         truth = new Truth(network, partitionNodes, coordinatorNode);
         nodes().forEach(node -> node.watchedBy(truth::nodeChanged));
         if (!topology.inStep()) {
@@ -351,14 +357,16 @@ public final class World implements PartContext {
 
     /// Every node, the coordinator's last.
     public List<Node> nodes() {
-        return Stream.concat(partitionNodes.stream(), Stream.of(coordinatorNode)).toList();
+        return nodes;
     }
 
     @Override
     public Node node(NodeId id) {
-        return id.equals(Topology.COORDINATOR)
-                ? coordinatorNode
-                : partitionNodes.get(topology.indexOf(id));
+        if (id.equals(Topology.COORDINATOR)) {
+            return coordinatorNode;
+        }
+        var named = namedNodes.get(id.name());
+        return named != null ? named : partitionNodes.get(topology.indexOf(id));
     }
 
     /// The node of each partition, in order of rank.

@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -202,15 +203,31 @@ public record Judge(Scenario scenario) {
     /// @param isExtended whether it already lasts longer than planned
     public boolean goesOn(SimulationOutput soFar, Set<Awaiting> available, boolean isExtended) {
         var run = analyse(Set.of(), soFar, false);
-        return goesOn(run, available, isExtended, () -> RunChecks.computeVerdict(run));
+        return goesOn(
+                run,
+                available,
+                isExtended,
+                run::mayStillRecover,
+                () -> RunChecks.computeVerdict(run));
+    }
+
+    /// The same at the planned end. A run that has held has nothing to recover from.
+    static boolean goesOn(FinishedRun run, Verdict verdict) {
+        return goesOn(
+                run,
+                Set.of(Awaiting.TIME),
+                false,
+                () -> verdict.answer() != Answer.HELD && run.mayStillRecover(),
+                () -> verdict);
     }
 
     /// A violation decides a run. It then goes on only to tell an overload from a hang, or to let a
     /// test finish.
-    static boolean goesOn(
+    private static boolean goesOn(
             FinishedRun run,
             Set<Awaiting> available,
             boolean isExtended,
+            BooleanSupplier mayRecover,
             Supplier<Verdict> verdict) {
         var awaited = run.awaiting(isExtended);
         boolean hasTime = available.contains(Awaiting.TIME);
@@ -221,7 +238,7 @@ public record Judge(Scenario scenario) {
         if (isAwaited && isExtended) {
             return true;
         }
-        return (isAwaited || hasTime && run.mayStillRecover())
+        return (isAwaited || hasTime && mayRecover.getAsBoolean())
                 && verdict.get().answer() != Answer.VIOLATED;
     }
 

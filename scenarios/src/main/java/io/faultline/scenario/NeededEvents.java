@@ -1,13 +1,27 @@
 package io.faultline.scenario;
 
+import io.faultline.kernel.Hashed;
 import io.faultline.model.fault.CallFault;
+import io.faultline.model.fault.OwnFault;
 import io.faultline.model.fault.Restart;
 import io.faultline.model.observation.CallObserved;
+import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
 import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
+import io.faultline.report.metric.EntityMetrics;
+import io.faultline.report.metric.Metric;
+import io.faultline.report.metric.Metrics;
+import io.faultline.scenario.format.Own;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The costly events on which the faults and expectations of a scenario depend.
 public record NeededEvents(Scenario scenario) {
+    private static final Set<Metric> TRAFFIC_METRICS =
+            Set.of(Metrics.MESSAGE_DELAY, Metrics.MESSAGES_DELIVERED, EntityMetrics.METHOD_LATENCY);
+
     /// The calls between hosts.
     public boolean includeCalls() {
         return hasEpisodes()
@@ -26,6 +40,32 @@ public record NeededEvents(Scenario scenario) {
                 || scenario.faults().stream().anyMatch(it -> it.fault() instanceof Restart)
                 || isNamed(ProgramHealthy.class)
                 || isNamed(ProgramUnhealthy.class);
+    }
+
+    /// The messages and timers of entities. The user's own classes may read any event.
+    public boolean includeTraffic() {
+        var expect = scenario.expect();
+        return scenario.patterns()
+                        .anyMatch(it ->
+                                Hashed.class.isAssignableFrom(it.kind())
+                                        || !Observed.class.isAssignableFrom(it.kind()))
+                || scenario.faults().stream().anyMatch(it -> it.fault() instanceof OwnFault)
+                || !scenario.script().isEmpty()
+                || scenario.thresholds().keySet().stream()
+                        .map(Judge::part)
+                        .anyMatch(it ->
+                                Own.isMeant(it.metric().key())
+                                        || !it.tags().isEmpty()
+                                                && TRAFFIC_METRICS.contains(it.metric()))
+                || Stream.of(
+                                expect.always(),
+                                expect.breaks(),
+                                expect.tolerates(),
+                                expect.never(),
+                                expect.sometimes(),
+                                expect.eventually().stream().map(Eventually::goal).toList())
+                        .flatMap(List::stream)
+                        .anyMatch(Own::isMeant);
     }
 
     private boolean isNamed(Class<?> event) {

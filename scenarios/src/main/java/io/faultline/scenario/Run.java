@@ -7,7 +7,6 @@ import io.faultline.report.Conclusion;
 import io.faultline.report.Contradictions;
 import io.faultline.report.Result;
 import io.faultline.report.TextSummary;
-import io.faultline.report.diagnosis.Awaiting;
 import io.faultline.report.program.PassingRuns;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
@@ -64,13 +63,32 @@ public record Run(Result result, SimulationOutput remains) {
     /// @param agenda the agenda of events, which changes nothing but the speed
     /// @param watcher is told before it runs, and when that is over
     /// @param isFresh whether programs run in a JVM that has done no other run
+    /// @param omitsTraffic whether the trace may lack the messages and timers of entities, which
+    ///   changes neither the fingerprint nor a metric
     public record Options(
             Alteration alteration,
             String replay,
             String version,
             Agenda agenda,
             Watcher watcher,
-            boolean isFresh) {
+            boolean isFresh,
+            boolean omitsTraffic) {
+
+        /// A run with a complete trace.
+        public Options(
+                Alteration alteration,
+                String replay,
+                String version,
+                Agenda agenda,
+                Watcher watcher,
+                boolean isFresh) {
+            this(alteration, replay, version, agenda, watcher, isFresh, false);
+        }
+
+        /// The same for a run that needs no report.
+        public Options withoutTraffic() {
+            return new Options(alteration, replay, version, agenda, watcher, isFresh, true);
+        }
 
         /// A run in whichever JVM is free.
         public Options(
@@ -94,17 +112,17 @@ public record Run(Result result, SimulationOutput remains) {
 
         /// The same with something altered.
         public Options altered(Alteration other) {
-            return new Options(other, replay, version, agenda, watcher, isFresh);
+            return new Options(other, replay, version, agenda, watcher, isFresh, omitsTraffic);
         }
 
         /// The same with a certain agenda of events.
         public Options on(Agenda other) {
-            return new Options(alteration, replay, version, other, watcher, isFresh);
+            return new Options(alteration, replay, version, other, watcher, isFresh, omitsTraffic);
         }
 
         /// The same with a watcher.
         public Options watchedBy(Watcher other) {
-            return new Options(alteration, replay, version, agenda, other, isFresh);
+            return new Options(alteration, replay, version, agenda, other, isFresh, omitsTraffic);
         }
     }
 
@@ -156,8 +174,7 @@ public record Run(Result result, SimulationOutput remains) {
         options.watcher().judges();
         var finished = new Judge(scenario).analyse(options.alteration().without(), stage.output());
         var verdict = RunChecks.computeVerdict(finished);
-        if (stage.extension().isEmpty()
-                || !Judge.goesOn(finished, Set.of(Awaiting.TIME), false, () -> verdict)) {
+        if (stage.extension().isEmpty() || !Judge.goesOn(finished, verdict)) {
             return judged(scenario, options, finished, verdict);
         }
         var output = stage.extension().get().get();

@@ -52,26 +52,30 @@ public final class Fingerprint {
     /// The fingerprint of a whole trace.
     public static String of(Trace trace) {
         var fingerprint = new Fingerprint();
-        trace.forEach(fingerprint::add);
+        trace.forEach(it -> fingerprint.add(it, it.index()));
         return fingerprint.hex();
     }
 
     /// Adds the next entry.
     ///
+    /// @param position among all observations
     /// @throws IllegalArgumentException if a component has no canonical encoding
-    void add(Trace.Entry entry) {
+    void add(Trace.Entry entry, int position) {
         if (entry.what() instanceof Hashed hashed) {
-            long place = (long) entry.actor().hashCode() << Integer.SIZE | entry.index();
-            rollingHash =
-                    Hashed.combine(
-                            Hashed.combine(
-                                    Hashed.combine(rollingHash, place), entry.time().nanos()),
-                            hashed.stableHash());
+            add(hashed, position, entry.time().nanos(), entry.actor());
             return;
         }
         putLong(entry.time().nanos());
         putString(entry.actor());
         put(entry.what());
+    }
+
+    void add(Hashed what, int position, long nanos, String actor) {
+        long place = (long) actor.hashCode() << Integer.SIZE | position;
+        rollingHash =
+                Hashed.combine(
+                        Hashed.combine(Hashed.combine(rollingHash, place), nanos),
+                        what.stableHash());
     }
 
     /// The fingerprint of what was added so far, as 64 hexadecimal digits.

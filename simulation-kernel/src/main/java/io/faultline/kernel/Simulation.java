@@ -91,6 +91,10 @@ public final class Simulation {
     private long executed;
     private long eventHash;
     private long received;
+
+    /// How many observations are in the fingerprint, but not in the trace.
+    private int omitted;
+
     private long end;
     private long limit;
 
@@ -768,12 +772,20 @@ public final class Simulation {
         var actor = actor();
         long time = current != null && current.isObservedInOrder() ? clock : postingTime;
         var entry = new Trace.Entry(trace.size(), new SimTime(time), actor, what, cause);
-        fingerprint.add(entry);
+        fingerprint.add(entry, entry.index() + omitted);
         trace.append(entry);
         cause = entry.index();
         for (int i = 0; i < listeners.size(); i++) {
             listeners.get(i).accept(entry);
         }
+    }
+
+    /// Adds an observation of the running event to the fingerprint, as [#observe] would, but not to
+    /// the trace. No listener sees it.
+    ///
+    /// @param actor the name of the event's entity
+    public void observeUnrecorded(Hashed what, String actor) {
+        fingerprint.add(what, trace.size() + omitted++, postingTime, actor);
     }
 
     /// Has everything that is observed from now on shown to a listener at once, in the event that

@@ -2,12 +2,13 @@ package io.faultline.kernel;
 
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -15,7 +16,6 @@ import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -69,19 +69,16 @@ public final class Trace implements Iterable<Trace.Entry> {
     private SpilledLines spilled;
     private long keptText;
 
-    /// The values of the [Annotation]s, by the index of their entry.
-    final SortedMap<Integer, List<Object>> annotations = new TreeMap<>();
+    /// The values of the [Annotation]s, by their class and the index of their entry.
+    final Map<Class<?>, SortedMap<Integer, Object>> annotations = new LinkedHashMap<>();
 
     // Where the observations of each class are; the order of classes makes no difference.
     private final Map<Class<?>, BitSet> places = new HashMap<>();
     private Class<?> last; // most observations are of the same class as those before them
     private BitSet placesOfLast;
 
-    // The classes of all observations, and what these have in common.
-    private final Set<Class<?>> kinds = new HashSet<>();
-
-    // Those of some classes, for the next reader. Larger traces are read less often.
-    private final Map<Object, BitSet> chosen = new HashMap<>();
+    // The same for each of those classes, and for what they have in common.
+    private final Map<Class<?>, List<BitSet>> placesByKind = new HashMap<>();
 
     /// What so many entries consist of, column by column.
     private record Block(long[] times, String[] actors, Observation[] whats, int[] causes) {
@@ -217,7 +214,7 @@ public final class Trace implements Iterable<Trace.Entry> {
     ///
     /// @param kind a class of observations, or what several have in common
     public boolean has(Class<?> kind) {
-        return kinds.contains(kind);
+        return placesByKind.containsKey(kind);
     }
 
     /// A class of observations, and what it has in common with others.
@@ -235,7 +232,7 @@ public final class Trace implements Iterable<Trace.Entry> {
     ///
     /// @param kinds classes of observations, or what they have in common
     public Iterable<Entry> only(Class<?>... kinds) {
-        return only(List.of(kinds));
+        return only(Arrays.asList(kinds));
     }
 
     /// As [#only(Class...)].
@@ -247,11 +244,10 @@ public final class Trace implements Iterable<Trace.Entry> {
     ///
     /// @param kind a class of observations, or what several have in common
     public Iterable<Entry> except(Class<?> kind) {
-        return in(places(kind, type -> !kind.isAssignableFrom(type)), 0);
+        return in(those(type -> !kind.isAssignableFrom(type)), 0);
     }
 
-    /// The entries from an index on whose observations are of some classes, in order. Nothing is
-    /// kept for the next time.
+    /// The entries from an index on whose observations are of some classes, in order.
     public Iterable<Entry> from(int first, Predicate<Class<?>> has) {
         return in(those(has), first);
     }
@@ -279,32 +275,14 @@ public final class Trace implements Iterable<Trace.Entry> {
     }
 
     private BitSet places(Collection<? extends Class<?>> some) {
-        return Collections.disjoint(some, kinds)
-                ? new BitSet()
-                : places(some, type -> isOfAny(some, type));
-    }
-
-    private static boolean isOfAny(Collection<? extends Class<?>> kinds, Class<?> type) {
-        for (var kind : kinds) {
-            if (kind.isAssignableFrom(type)) {
-                return true;
+        var those = new BitSet();
+        for (var kind : some) {
+            var all = placesByKind.get(kind);
+            if (all != null) {
+                all.forEach(those::or);
             }
         }
-        return false;
-    }
-
-    /// Synchronised, so that several threads can read a trace that is complete.
-    ///
-    /// @param choice equal for equal predicates
-    private synchronized BitSet places(Object choice, Predicate<Class<?>> has) {
-        var known = chosen.get(choice);
-        if (known == null) {
-            known = those(has);
-            if (size <= KEPT) {
-                chosen.put(choice, known);
-            }
-        }
-        return known;
+        return those;
     }
 
     private BitSet those(Predicate<Class<?>> has) {
@@ -320,18 +298,16 @@ public final class Trace implements Iterable<Trace.Entry> {
     private void place(Class<?> type) {
         if (type != last) {
             last = type;
-            placesOfLast =
-                    places.computeIfAbsent(
-                            type,
-                            _ -> {
-                                kinds.addAll(KINDS.get(type));
-                                return new BitSet();
-                            });
+            placesOfLast = places.get(type);
+            if (placesOfLast == null) {
+                placesOfLast = new BitSet();
+                places.put(type, placesOfLast);
+                for (var kind : KINDS.get(type)) {
+                    placesByKind.computeIfAbsent(kind, _ -> new ArrayList<>()).add(placesOfLast);
+                }
+            }
         }
         placesOfLast.set(size);
-        if (!chosen.isEmpty()) {
-            chosen.clear();
-        }
     }
 
     private Observation what(int index) {

@@ -2,11 +2,9 @@ package io.faultline.model.cluster;
 
 import io.faultline.kernel.SimTime;
 
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /// A snapshot of how network partitions divide the nodes, valid from one instant until the next
 /// snapshot.
@@ -45,28 +43,39 @@ public record NetworkPartitionState(SimTime since, List<List<NodeId>> sides, Lis
 
     /// The most of these nodes with which one of them can exchange messages, including itself.
     public int mostConnected(Set<NodeId> nodes) {
-        var counts =
-                sides.stream()
-                        .mapToInt(side -> (int) side.stream().filter(nodes::contains).count())
-                        .toArray();
+        var counts = new int[sides.size()];
+        for (int side = 0; side < counts.length; side++) {
+            for (var node : sides.get(side)) {
+                counts[side] += nodes.contains(node) ? 1 : 0;
+            }
+        }
+        return mostConnected(counts, nodes.size());
+    }
 
-        if (Arrays.stream(counts).sum() < nodes.size()) {
-            return nodes.size(); // A node on no side is separated from none.
-        }
-        var blocked = new BitSet[counts.length];
-        Arrays.setAll(blocked, _ -> new BitSet());
+    /// The same for a number of nodes on each side.
+    ///
+    /// @param total includes the nodes on no side, which are separated from none
+    public int mostConnected(int[] counts, int total) {
+        int n = counts.length;
+        var isBlocked = new BitSet(n * n);
         for (var way : closed) {
-            blocked[way.from].set(way.to);
-            blocked[way.to].set(way.from);
+            isBlocked.set(way.from * n + way.to);
+            isBlocked.set(way.to * n + way.from);
         }
-        return IntStream.range(0, counts.length)
-                .filter(side -> counts[side] > 0)
-                .map(side ->
-                        nodes.size()
-                                - blocked[side].stream().map(it -> counts[it]).sum()
-                                + (blocked[side].get(side) ? 1 : 0))
-                .max()
-                .orElse(0);
+        int most = 0;
+        int placed = 0;
+        for (int side = 0; side < n; side++) {
+            int reached = total;
+            for (int other = 0; other < n; other++) {
+                reached -=
+                        isBlocked.get(side * n + other)
+                                ? counts[other] - (other == side ? 1 : 0)
+                                : 0;
+            }
+            most = counts[side] > 0 ? Math.max(most, reached) : most;
+            placed += counts[side];
+        }
+        return placed < total ? total : most;
     }
 
     private boolean hasSameConnectivity(NetworkPartitionState other) {

@@ -85,6 +85,10 @@ public final class NodeClock {
     private Timer timer(long nanos, int priority, Runnable call, boolean endsInCrash) {
         long due = counted() + nanos;
         var timer = simulation.timer(until(due), priority, call);
+        // Most timers replace the previous one, which would otherwise outlive several collections.
+        if (!timers.isEmpty() && !timers.getLast().timer.isPending()) {
+            timers.removeLast();
+        }
         if (timers.size() == enough) {
             timers.removeIf(running -> !running.timer.isPending());
             enough = Math.max(FEW, 2 * timers.size());

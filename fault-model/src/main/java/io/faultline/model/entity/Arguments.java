@@ -5,8 +5,6 @@ import io.faultline.model.observation.Payload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// The values in a message, as they were when it was sent. No entity can reach their mutable parts.
 final class Arguments implements Payload {
@@ -58,9 +56,13 @@ final class Arguments implements Payload {
     }
 
     Object[] copyFor(NodeEntity receiver) {
-        var copies = new Object[values.length];
+        var copies = values; // The receiver only reads the array.
         for (int i = 0; i < values.length; i++) {
-            copies[i] = Values.copyFor(receiver, values[i]);
+            var copy = Values.copyFor(receiver, values[i]);
+            if (copy != values[i]) {
+                copies = copies == values ? values.clone() : copies;
+                copies[i] = copy;
+            }
         }
         return copies;
     }
@@ -89,9 +91,14 @@ final class Arguments implements Payload {
                     + (fields.isEmpty() ? "" : ValueText.of(fields))
                     + (message == null ? "" : ": " + message);
         }
-        return IntStream.range(0, values.length)
-                .mapToObj(
-                        i -> (names.isEmpty() ? "" : names.get(i) + "=") + ValueText.of(values[i]))
-                .collect(Collectors.joining(", "));
+        var text = new StringBuilder();
+        for (int i = 0; i < values.length; i++) {
+            text.append(i == 0 ? "" : ", ");
+            if (!names.isEmpty()) {
+                text.append(names.get(i)).append('=');
+            }
+            text.append(ValueText.of(values[i]));
+        }
+        return text.toString();
     }
 }

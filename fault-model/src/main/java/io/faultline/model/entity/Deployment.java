@@ -1,11 +1,14 @@
 package io.faultline.model.entity;
 
 import io.faultline.kernel.Annotation;
+import io.faultline.kernel.Hashed;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.model.RoleRegistry;
 import io.faultline.model.World;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.DependencyTraffic;
+import io.faultline.model.observation.EntityObserved.Received;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,7 +20,6 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /// The entities of one run, on the nodes of its world.
 public final class Deployment implements RoleRegistry {
@@ -45,6 +47,12 @@ public final class Deployment implements RoleRegistry {
 
     private boolean hasFinishedJob;
 
+    /// How many more messages and timers the trace keeps.
+    private long keptTraffic = Long.MAX_VALUE;
+
+    /// Null while the trace has all of them.
+    private OmittedTraffic omittedTraffic;
+
     /// When the eventual invariants are next tried. The interval doubles, because one may read all
     /// entities.
     private long nextGoalProbe = Duration.ofSeconds(1).toNanos();
@@ -54,12 +62,11 @@ public final class Deployment implements RoleRegistry {
     /// Places entities on the nodes of their names. They start with the world.
     public Deployment(List<EntityGroup> groups, World world) {
         simulation = world.network().simulation();
-        var nodes =
-                world.nodes().stream().collect(Collectors.toMap(it -> it.id().name(), it -> it));
+
         for (var group : groups) {
             hostsByGroup.put(group.name(), group.hosts());
             for (int index = 0; index < group.hosts().size(); index++) {
-                var node = nodes.get(group.hosts().get(index));
+                var node = world.node(new NodeId(group.hosts().get(index)));
                 var host = new EntityHost(this, group, index, hosts.size(), node);
                 hosts.put(host.toString(), host);
                 node.house(host);
@@ -91,6 +98,30 @@ public final class Deployment implements RoleRegistry {
                 () -> simulation.post(() -> invariants.forEach(InvariantMonitor::atEnd)));
     }
 
+    /// Lets the trace keep only this many of the messages that are handled and the timers that
+    /// fire.
+    public void limitTraffic(long count) {
+        keptTraffic = count;
+    }
+
+    /// @param host whose event is running
+    void observeTraffic(Hashed what, EntityHost host) {
+        if (keptTraffic > 0) {
+            keptTraffic--;
+            simulation.observe(what);
+            return;
+        }
+        if (omittedTraffic == null) {
+            omittedTraffic = new OmittedTraffic(simulation.now());
+            new Annotation<>(simulation.trace().get(0), omittedTraffic)
+                    .attachTo(simulation.trace());
+        }
+        simulation.observeUnrecorded(what, host.toString());
+        if (what instanceof Received message) {
+            omittedTraffic.add(message, host.toString());
+        }
+    }
+
     void noteReturnOfStart(Duration uptime) {
         hasFinishedJob |= uptime.compareTo(MIN_JOB_TIME) >= 0;
     }
@@ -115,7 +146,8 @@ public final class Deployment implements RoleRegistry {
                         trace.get(0),
                         new EntityActivity(
                                 hostsByGroup,
-                                traffic.calls(), traffic.statuses(),
+                                traffic.calls(),
+                                traffic.statuses(),
                                 hasFinishedJob,
                                 goalsMetAt,
                                 backlogs))

@@ -183,6 +183,9 @@ public final class EntityClass {
 
     /// The [type][#messageTypes] of the first argument that has one.
     Optional<String> messageType(String method, Object[] arguments) {
+        if (sealedParameters.isEmpty()) {
+            return Optional.empty();
+        }
         for (var sealed : sealedParameters.getOrDefault(method, List.of())) {
             for (var argument : arguments) {
                 if (sealed.isInstance(argument)) {

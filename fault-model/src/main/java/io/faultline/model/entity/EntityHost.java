@@ -25,6 +25,8 @@ final class EntityHost implements Endpoint, Resident {
     private final int index;
     private final int position;
     private final Node node;
+    private final String name;
+    private final CallCounts groupCalls;
     private final NodeEntity reference;
     private final KeyValueStore store;
     private final HistoryRecorder history;
@@ -38,21 +40,20 @@ final class EntityHost implements Endpoint, Resident {
     private Incarnation incarnation;
 
     /// An event of this host, which waits while its node is paused.
-    static final class Step extends EntityEvent {
-        private final Runnable code;
-
-        Step(EntityHost host, Runnable code) {
+    abstract static class Step extends EntityEvent {
+        Step(EntityHost host) {
             super(host);
-            this.code = code;
+        }
+
+        abstract void take(EntityHost host);
+
+        @Override
+        protected final void run() {
+            take((EntityHost) entity());
         }
 
         @Override
-        protected void run() {
-            code.run();
-        }
-
-        @Override
-        protected boolean takesMonitors() {
+        protected final boolean takesMonitors() {
             return ((EntityHost) entity()).group.type().uses(EntityClass.Capability.MONITORS);
         }
     }
@@ -65,6 +66,8 @@ final class EntityHost implements Endpoint, Resident {
         this.index = index;
         this.position = position;
         this.node = node;
+        name = node.id().name();
+        groupCalls = deployment.traffic().callsOf(group);
         store = new KeyValueStore(node);
         history = new HistoryRecorder(deployment.simulation(), deployment.historyValues());
         reference = group.type().newReference();
@@ -72,7 +75,28 @@ final class EntityHost implements Endpoint, Resident {
     }
 
     void post(Runnable code) {
-        deployment.simulation().post(new Step(this, code));
+        deployment
+                .simulation()
+                .post(
+                        new Step(this) {
+                            @Override
+                            void take(EntityHost host) {
+                                code.run();
+                            }
+                        });
+    }
+
+    /// Posts an event that submits a step to an event loop.
+    void post(EventLoop loop, Runnable step) {
+        deployment
+                .simulation()
+                .post(
+                        new Step(this) {
+                            @Override
+                            void take(EntityHost host) {
+                                loop.submit(step);
+                            }
+                        });
     }
 
     void startAfter(Duration delay) {
@@ -97,7 +121,15 @@ final class EntityHost implements Endpoint, Resident {
     @Override
     public void receive(Envelope envelope) {
         ((EntityMessage) envelope.message()).noteArrival();
-        post(() -> deliver(envelope));
+        deployment
+                .simulation()
+                .post(
+                        new Step(this) {
+                            @Override
+                            void take(EntityHost host) {
+                                host.deliver(envelope);
+                            }
+                        });
     }
 
     private void deliver(Envelope envelope) {
@@ -172,6 +204,11 @@ final class EntityHost implements Endpoint, Resident {
         return group;
     }
 
+    /// The calls that its group has received.
+    CallCounts groupCalls() {
+        return groupCalls;
+    }
+
     int index() {
         return index;
     }
@@ -235,6 +272,6 @@ final class EntityHost implements Endpoint, Resident {
 
     @Override
     public String toString() {
-        return node.id().name();
+        return name;
     }
 }

@@ -13,10 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /// Who calls whom in a run of entities, as the diagnoses and `attempt.latency` need it.
 final class EntityTraffic {
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+
     private final List<DependencyTraffic> dependencies = new ArrayList<>();
     private final PairMap<AttemptSeries> byPair = new PairMap<>();
     private final BitSet interconnectedGroups = new BitSet();
@@ -36,8 +37,12 @@ final class EntityTraffic {
         return byMethod.values().stream().flatMap(it -> it.changingStatuses().stream()).toList();
     }
 
+    CallCounts callsOf(EntityGroup group) {
+        return byGroup.computeIfAbsent(group.name(), _ -> new CallCounts());
+    }
+
     private static int secondAt(EntityHost host) {
-        return (int) TimeUnit.NANOSECONDS.toSeconds(host.deployment().now());
+        return (int) (host.deployment().now() / NANOS_PER_SECOND);
     }
 
     void noteResult(EntityHost callee, RoutedMethod method, Object result) {
@@ -46,9 +51,13 @@ final class EntityTraffic {
 
     void noteMessage(EntityHost from, EntityHost to, RoutedMethod method, Object[] arguments) {
         int second = secondAt(from);
-        byMethod.computeIfAbsent(method.name(), MethodTraffic::new)
-                .noteCall(method, arguments, second);
-        byGroup.computeIfAbsent(to.group().name(), _ -> new CallCounts()).add(second);
+        var traffic = byMethod.get(method.name());
+        if (traffic == null) {
+            traffic = new MethodTraffic(method.name());
+            byMethod.put(method.name(), traffic);
+        }
+        traffic.noteCall(method, arguments, second);
+        to.groupCalls().add(second);
         int group = from.position() - from.index();
         // One pair is enough to show that the replicas of a group exchange messages.
         if (from != to && from.group() == to.group() && !interconnectedGroups.get(group)) {

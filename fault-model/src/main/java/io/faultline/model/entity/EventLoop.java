@@ -73,7 +73,7 @@ final class EventLoop {
                 .timerWhileUp(
                         nanos("a delay", delay),
                         Turn.TIMER.ofNobody(),
-                        () -> host.post(() -> submit(step)));
+                        () -> host.post(this, step));
     }
 
     /// Runs code as a separate event, after the steps that wait, with the timeout of the running

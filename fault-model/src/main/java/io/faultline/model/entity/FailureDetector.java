@@ -14,10 +14,10 @@ import io.faultline.model.detector.Tolerance;
 import io.faultline.model.detector.watch.Coordinator;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// Suspects the peers whose heartbeats stop, declares them failed, and states these
 /// [beliefs][Belief] for its entity. It measures silence by the node's monotonic clock. After a
@@ -28,7 +28,7 @@ public final class FailureDetector<T extends NodeEntity> {
 
     private final Incarnation owner;
     private final HeartbeatDetector rule;
-    private final SortedMap<T, Watch> watches = new TreeMap<>();
+    private final Map<T, Watch> watches = new HashMap<>(); // sorted for any reader
     private PeerTask<T> onFailure = _ -> {};
     private boolean readmits;
     private int quorumSize;
@@ -202,6 +202,7 @@ public final class FailureDetector<T extends NodeEntity> {
         return watches.values().stream()
                 .filter(it -> it.belief != Belief.FAILED)
                 .map(it -> it.peer)
+                .sorted()
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.faultline.model.entity;
 
+import io.faultline.kernel.Hashed;
 import io.faultline.kernel.Observation;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.observation.EntityObserved.RoleChanged;
@@ -136,10 +137,10 @@ final class Incarnation {
         host.deployment().simulation().observe(what);
     }
 
-    /// Observes something unless `observe.messages` is off.
-    void observeTraffic(Observation what) {
+    /// Observes a message or timer unless `observe.messages` is off.
+    void observeTraffic(Hashed what) {
         if (node().network().observesMessages()) {
-            observe(what);
+            host.deployment().observeTraffic(what, host);
         }
     }
 

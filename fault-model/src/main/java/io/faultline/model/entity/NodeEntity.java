@@ -146,7 +146,9 @@ public abstract class NodeEntity extends RoutedEntity implements Comparable<Node
     /// Declares the entity's role, such as `leader`, until it takes another or crashes. Faults can
     /// target a role, and reports show it.
     protected final void become(String role) {
-        running().become(requireLabel(role));
+        if (role.isEmpty() || !running().hasRole(role)) {
+            running().become(requireLabel(role));
+        }
     }
 
     /// Whether the last call of [#become] named this role.

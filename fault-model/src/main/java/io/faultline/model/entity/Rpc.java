@@ -77,22 +77,28 @@ final class Rpc {
             return;
         }
         callee.deployment().traffic().noteResult(callee, method, result);
-new Response(Arguments.of(List.of(), new Object[] {result}), null).send();
+        new Response(Arguments.of(List.of(), new Object[] {result}), null).send();
     }
 
     private void timeOut() {
         if (outcome == Outcome.PENDING) {
-            caller.observeTraffic(new RpcTimedOut(callee.toString(), method.name(), latency()));
-            if (messageType.isPresent() && caller.node().network().observesMessages()) {
-                var trace = callee.deployment().simulation().trace();
-                new Annotation<>(
-                                trace.get(trace.size() - 1),
-                                new RpcTimedOut.MessageType(messageType.get()))
-                        .attachTo(trace);
+            if (caller.node().network().observesMessages()) {
+                observeTimeout();
             }
             end(Outcome.ABANDONED, null);
         } else {
             caller.loop().skip();
+        }
+    }
+
+    private void observeTimeout() {
+        caller.observe(new RpcTimedOut(callee.toString(), method.name(), latency()));
+        if (messageType.isPresent()) {
+            var trace = callee.deployment().simulation().trace();
+            new Annotation<>(
+                            trace.get(trace.size() - 1),
+                            new RpcTimedOut.MessageType(messageType.get()))
+                    .attachTo(trace);
         }
     }
 

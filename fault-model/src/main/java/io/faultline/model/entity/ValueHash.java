@@ -43,6 +43,12 @@ final class ValueHash {
         if (value == null || depth == MAX_DEPTH) {
             return Long.MIN_VALUE;
         }
+        if (value instanceof NodeEntity entity) {
+            return entity.hashCode();
+        }
+        if (value instanceof Long number) {
+            return number;
+        }
         var type = ValueType.of(value);
         int below = depth + 1;
         return switch (type.shape()) {
@@ -70,7 +76,6 @@ final class ValueHash {
 
     private static long ofScalar(Object value) {
         return switch (value) {
-            case Long number -> number;
             case Enum<?> constant -> constant.name().hashCode();
             case Duration time -> combine(time.getSeconds(), time.getNano());
             case Instant time -> combine(time.getEpochSecond(), time.getNano());

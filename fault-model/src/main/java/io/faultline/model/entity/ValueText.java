@@ -41,6 +41,9 @@ final class ValueText {
     }
 
     static String of(Object value) {
+        if (value instanceof Integer || value instanceof NodeEntity) {
+            return value.toString();
+        }
         return new ValueText(0, MAX_LENGTH, LAST_ITEMS).print(value);
     }
 

@@ -50,7 +50,9 @@ final class Values {
         if (value instanceof NodeEntity entity) {
             return referenceFor(owner, entity);
         }
-        return ValueType.isCommonScalar(value) ? value : new Values(owner).copy(value);
+        return ValueType.isCommonScalar(value) || value instanceof Long
+                ? value
+                : new Values(owner).copy(value);
     }
 
     private static NodeEntity referenceFor(NodeEntity owner, NodeEntity entity) {

@@ -103,7 +103,7 @@ public record Selector(
 
     /// Whether nothing is said: an empty list.
     public boolean isEmpty() {
-        return equals(NOBODY);
+        return nodes.isEmpty() && equals(NOBODY);
     }
 
     /// @throws IllegalArgumentException if nothing is said, and a fault of that name needs nodes

@@ -109,6 +109,16 @@ public final class AttemptSeries implements Serializable {
         packedAttempts[position + OUTCOME_OFFSET] = DISCARDED_OUTCOME;
     }
 
+    /// Whether any attempt has an outcome.
+    public boolean has(Outcome outcome) {
+        for (int i = 0; i < usedLength; i += FIELDS_PER_ATTEMPT) {
+            if (packedAttempts[i + OUTCOME_OFFSET] == outcome.ordinal()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// @param end when the run ended, which ends the pending attempts
     public Stream<Attempt> attempts(long end) {
         return IntStream.iterate(0, it -> it < usedLength, it -> it + FIELDS_PER_ATTEMPT)

@@ -7,28 +7,35 @@ import io.faultline.kernel.random.RandomStreams;
 /// streams of its own, so traffic elsewhere does not change what happens here.
 final class Link {
 
-    private final Host from;
-    private final Host to;
+    final Host from;
+    final Host to;
+
+    /// Whether it exists only for one message.
+    final boolean isTransient;
+
     private final Route route;
     private final RandomStream delays;
     private final RandomStream losses;
 
-    Link(Host from, Host to, Route route, RandomStreams streams) {
+    /// @param drawn how many values its stream of delays has given before
+    Link(Host from, Host to, Route route, RandomStreams streams, long drawn, boolean isTransient) {
         this.from = from;
         this.to = to;
         this.route = route;
-        this.delays = streams.newStream(this);
-        this.losses = route.loss() > 0 ? streams.stream("network.loss/" + from + "->" + to) : null;
+        this.isTransient = isTransient;
+        delays =
+                isTransient ? streams.transientStream(this, drawn) : streams.newStream(this, drawn);
+        losses = route.loss() > 0 ? streams.stream("network.loss/" + from + "->" + to) : null;
     }
 
     /// The name of its stream of delays.
     @Override
     public String toString() {
-        return delayStreamName(from, to);
+        return "network.delay/" + from + "->" + to;
     }
 
-    static String delayStreamName(Host from, Host to) {
-        return "network.delay/" + from + "->" + to;
+    long drawn() {
+        return delays.drawn();
     }
 
     long drawDelay() {

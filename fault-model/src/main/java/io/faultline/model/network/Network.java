@@ -43,8 +43,7 @@ public class Network {
     private final List<Split> splits = new ArrayList<>();
     private List<Split> cutting = List.of();
     private final List<Gate> gates = new ArrayList<>();
-    private final PairMap<Link> links = new PairMap<>();
-    private final PairMap<Link> probed = new PairMap<>();
+    private final Links links = new Links(simulation.randomStreams());
     private final Map<String, Map<String, Route>> routes = new HashMap<>(); // never iterated
     private final Route everywhere;
     private long departures;
@@ -254,9 +253,10 @@ public class Network {
             delay = route.certainDelay();
             lost = false;
         } else {
-            var link = link(from, at, envelope.isProbe() ? probed : links, route);
+            var link = links.between(from, at, route, envelope.isProbe());
             delay = link.drawDelay();
             lost = link.drawLoss();
+            links.release(link);
         }
         if (!rules.isEmpty() || !splits.isEmpty() || !gates.isEmpty()) {
             interfere(envelope, delay, lost);
@@ -418,18 +418,6 @@ public class Network {
                     Turn.DELIVERY.of(envelope.message().partition()),
                     () -> this.resend(envelope));
         }
-    }
-
-    private Link link(Host from, Host at, PairMap<Link> those, Route route) {
-        var link = those.get(from, at);
-        if (link != null) {
-            return link;
-        }
-        // Probes and other messages share the streams of a name.
-        var other = (those == links ? probed : links).get(from, at);
-        boolean isShared = other != null && other.toString().equals(Link.delayStreamName(from, at));
-        return those.put(
-                from, at, isShared ? other : new Link(from, at, route, simulation.randomStreams()));
     }
 
     private Route route(Host from, Host to) {

@@ -16,9 +16,13 @@ public final class PairMap<V> {
         return (V) values[slotOf(key(from, to))];
     }
 
-    /// Adds the value of a pair that has none yet, and returns it.
+    public int size() {
+        return size;
+    }
+
+    /// Sets the value of a pair, and returns it.
     public V put(Host from, Host to, V value) {
-        if (++size > keys.length / 4 * 3) {
+        if (get(from, to) == null && ++size > keys.length / 4 * 3) {
             var oldKeys = keys;
             var oldValues = values;
             keys = new long[2 * oldKeys.length];

@@ -90,6 +90,11 @@ public final class Baseline {
                 : 0;
     }
 
+    /// False if no baseline with this objective finds a call [bad][#isBad].
+    public static boolean mayBeBad(TimedCall call, long sloNanos) {
+        return !call.isSuccess() || call.durationNanos() > sloNanos;
+    }
+
     /// Whether a call failed or was slow. One that returns all data is never slow.
     public boolean isBad(TimedCall call) {
         return call.ending() == TimedCall.Ending.FAILED

@@ -3,6 +3,7 @@ package io.faultline.report.diagnosis;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
 import io.faultline.model.Kind;
+import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.report.course.Authority;
 import io.faultline.report.text.Kinds;
 import io.faultline.report.verdict.Answer;
@@ -14,6 +15,7 @@ import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Severity;
 import io.faultline.report.verdict.Watched;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -138,9 +140,16 @@ public sealed interface Diagnosis
 
     /// All that is found in a run, in the order of [#all].
     static List<Finding> of(History history) {
-        return all().stream()
-                .flatMap(diagnosis -> diagnosis.findAndSayWho(history).stream())
-                .toList();
+        // The other kinds read what only shards and their controllers observe.
+        boolean hasOnlyHosts =
+                history.programs().isPresent() && !history.has(PartitionPlaced.class);
+        var findings = new ArrayList<Finding>();
+        for (var kind : all()) {
+            if (!hasOnlyHosts || kind.appliesToPrograms()) {
+                findings.addAll(kind.findAndSayWho(history));
+            }
+        }
+        return List.copyOf(findings);
     }
 
     /// The names by which scenarios may refer to it: its own, and one for each of its varieties, as

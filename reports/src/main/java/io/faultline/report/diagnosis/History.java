@@ -63,7 +63,7 @@ public final class History {
 
     /// A run of programs.
     public History(Course course, Circumstances circumstances, ProgramSetup setup) {
-        this(course, circumstances);
+        this(course.trace(), circumstances);
         programs =
                 Optional.of(
                         new ProgramHistory(trace, course.clientHistory(), setup, circumstances));

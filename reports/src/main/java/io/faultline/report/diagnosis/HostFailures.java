@@ -1,36 +1,51 @@
 package io.faultline.report.diagnosis;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.model.history.AttemptSeries;
 import io.faultline.model.history.AttemptSeries.Attempt;
 import io.faultline.model.history.AttemptSeries.Outcome;
-import io.faultline.model.history.DependencyTraffic;
 import io.faultline.report.diagnosis.FailureChain.HostFailure;
 import io.faultline.report.diagnosis.FailureChain.Symptom;
 import io.faultline.report.timeline.Life.Ending;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Finds the failures of hosts. A host fails if it exits by itself, if its health check stops it,
 /// or if it stops responding although it waits for no other host. One that only waits for a failed
 /// dependency has not failed, and neither has a member of a cluster that waits for its peers.
-///
-/// @param independentGroups the groups of replicas that do not form a cluster
-record HostFailures(ProgramHistory run, FaultReach faults, List<List<String>> independentGroups) {
-
+final class HostFailures {
     /// The number of consecutive timeouts after which a host counts as unresponsive.
     private static final int MIN_CONSECUTIVE_TIMEOUTS = 5;
 
+    private final ProgramHistory run;
+    private final FaultReach faults;
+
+    /// The groups of replicas that do not form a cluster, by host; looked up, never iterated.
+    private final Map<String, List<String>> independentGroups = new HashMap<>();
+
+    /// Those to these replicas, by callee; looked up, never iterated.
+    private final Map<String, List<AttemptSeries>> attempts = new HashMap<>();
+
     HostFailures(ProgramHistory run, FaultReach faults) {
-        this(
-                run,
-                faults,
-                run.setup().replicaGroups().stream()
-                        .filter(it -> !run.areReplicasInterconnected(it))
-                        .toList());
+        this.run = run;
+        this.faults = faults;
+        for (var group : run.setup().replicaGroups()) {
+            if (!run.areReplicasInterconnected(group)) {
+                group.forEach(it -> independentGroups.put(it, group));
+            }
+        }
+        for (var traffic : run.dependencies()) {
+            if (independentGroups.containsKey(traffic.series().callee())) {
+                attempts.computeIfAbsent(traffic.series().callee(), _ -> new ArrayList<>())
+                        .add(traffic.series());
+            }
+        }
     }
 
     Stream<HostFailure> of(String host) {
@@ -54,13 +69,7 @@ record HostFailures(ProgramHistory run, FaultReach faults, List<List<String>> in
     /// The periods in which all attempts to a host timed out. Only a replica can have taken over
     /// the load of another host.
     private Stream<HostFailure> stallFailures(String host) {
-        var replicas =
-                independentGroups.stream()
-                        .filter(it -> it.contains(host))
-                        .flatMap(List::stream)
-                        .filter(it -> !it.equals(host))
-                        .toList();
-        if (replicas.isEmpty()) {
+        if (!attempts.containsKey(host)) {
             return Stream.empty();
         }
         var sequences = new ArrayList<List<Attempt>>(List.of(new ArrayList<>()));
@@ -71,7 +80,6 @@ record HostFailures(ProgramHistory run, FaultReach faults, List<List<String>> in
                 sequences.add(new ArrayList<>());
             }
         }
-        var outgoing = run.attempts(it -> it.series().caller().equals(host));
         return sequences.stream()
                 .filter(it ->
                         it.size() >= MIN_CONSECUTIVE_TIMEOUTS
@@ -79,10 +87,10 @@ record HostFailures(ProgramHistory run, FaultReach faults, List<List<String>> in
                                         >= run.sloNanos())
                 .filter(it ->
                         hasLostReplica(
-                                replicas,
+                                host,
                                 it.getLast().sentAt(),
                                 it.getFirst().sentAt() - FailureChain.MAX_FAILURE_GAP_NANOS))
-                .filter(it -> isStalledByItself(host, it, outgoing))
+                .filter(it -> isStalledByItself(host, it))
                 .map(it ->
                         new HostFailure(
                                 host,
@@ -94,9 +102,7 @@ record HostFailures(ProgramHistory run, FaultReach faults, List<List<String>> in
 
     /// The attempts of callers that no fault affected, in the order in which they were sent.
     private List<Attempt> undisturbedAttemptsTo(String host) {
-        return run.dependencies().stream()
-                .map(DependencyTraffic::series)
-                .filter(it -> it.callee().equals(host))
+        return attempts.get(host).stream()
                 .flatMap(series ->
                         series.attempts(run.endNanos())
                                 .filter(it ->
@@ -108,22 +114,25 @@ record HostFailures(ProgramHistory run, FaultReach faults, List<List<String>> in
     }
 
     /// Replicas that stall without the loss of one have a common cause, such as a peak of load.
-    private boolean hasLostReplica(List<String> replicas, long until, long since) {
+    private boolean hasLostReplica(String host, long until, long since) {
+        var group = independentGroups.get(host);
+        Predicate<String> isReplica = it -> !it.equals(host) && independentGroups.get(it) == group;
         return run.timeline().faults().stream()
                         .anyMatch(it ->
                                 it.from() <= until
                                         && it.to() >= since
-                                        && !Collections.disjoint(faults.hostsOf(it), replicas))
-                || replicas.stream()
+                                        && faults.hostsOf(it).stream().anyMatch(isReplica))
+                || group.stream()
+                        .filter(isReplica)
                         .flatMap(it -> run.timeline().lives(it).stream())
                         .anyMatch(it -> since <= it.to() && it.to() <= until);
     }
 
     /// Whether a host ran, and its own attempts were answered quickly.
-    private boolean isStalledByItself(String host, List<Attempt> timeouts, List<Attempt> outgoing) {
+    private boolean isStalledByItself(String host, List<Attempt> timeouts) {
         var first = timeouts.getFirst();
         return run.timeline().isUp(host, first.endedAt())
-                && outgoing.stream()
+                && run.attempts(it -> it.series().caller().equals(host)).stream()
                         .filter(it ->
                                 it.sentAt() <= timeouts.getLast().endedAt()
                                         && it.endedAt() >= first.sentAt())

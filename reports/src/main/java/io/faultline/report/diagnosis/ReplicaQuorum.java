@@ -6,13 +6,16 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.report.text.NameRanges;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.Interval;
+import io.faultline.report.timeline.Life;
 import io.faultline.report.timeline.RunTimeline;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -115,25 +118,28 @@ public final class ReplicaQuorum {
             return ProgramDiagnosis.unchecked(
                     isNamedInScenario ? "no program has replicas" : "no replicas form a cluster");
         }
-        var formed =
-                groups.stream()
-                        .filter(group ->
-                                run.timeline().changeTimes().stream()
-                                        .anyMatch(it ->
-                                                hasMajority(groupStateAt(group, it, List.of()))))
-                        .toList();
+        var formed = new ArrayList<List<String>>();
+        var findings = new ArrayList<Finding>();
+        boolean isUntested = false;
+        for (var group : groups) {
+            var connected = new TreeMap<Long, Integer>();
+            GroupConnectivity.follow(run.timeline(), group, connected::put);
+            if (!connected.isEmpty() && Collections.max(connected.values()) > group.size() / 2) {
+                var impaired =
+                        mayHaveStalled() ? impairedPeriods(group, connected) : List.<Interval>of();
+                formed.add(group);
+                findings.addAll(findQuorumLosses(group, connected, impaired));
+                isUntested |=
+                        impaired.stream()
+                                .anyMatch(it ->
+                                        it.length() >= MIN_STALL_NANOS && countWrites(it) == 0);
+            }
+        }
         if (formed.isEmpty()) {
             return ProgramDiagnosis.unchecked("a majority of the replicas was never up");
         }
-        var findings =
-                formed.stream()
-                        .flatMap(it -> findQuorumLosses(it).stream())
-                        .sorted(Comparator.comparing(Finding::from))
-                        .toList();
-        if (findings.isEmpty()
-                && formed.stream()
-                        .flatMap(it -> impairedPeriods(it).stream())
-                        .anyMatch(it -> it.length() >= MIN_STALL_NANOS && countWrites(it) == 0)) {
+        findings.sort(Comparator.comparing(Finding::from));
+        if (findings.isEmpty() && isUntested) {
             return ProgramDiagnosis.unchecked(
                     "faults acted on a majority of the replicas, and no write shows whether they"
                             + " still worked; add a client that writes");
@@ -168,31 +174,48 @@ public final class ReplicaQuorum {
         return new Minority(group, run.entryIndexAt(time), down, stalled, (int) connected);
     }
 
+    /// Whether there was a long period without a successful write.
+    private boolean mayHaveStalled() {
+        long since = 0;
+        for (var call : run.calls()) {
+            if (call.isSuccess() && call.isWrite()) {
+                if (call.toNanos() - since >= MIN_STALL_NANOS) {
+                    return true;
+                }
+                since = call.fromNanos();
+            }
+        }
+        return run.endNanos() - since >= MIN_STALL_NANOS;
+    }
+
     /// The replicas that are up while a fault, such as a slow disk, acts on them. A fault of a
     /// single call impairs none.
     private List<String> impairedAt(List<String> group, long time) {
-        var hit =
-                run.timeline().faults().stream()
-                        .filter(it -> it.isActive(time) && it.effects().isEmpty())
-                        .filter(it -> !it.isCallFault())
-                        .flatMap(it -> it.target().hosts().stream())
-                        .collect(Collectors.toSet());
-        return group.stream()
-                .filter(host -> hit.contains(host) && run.timeline().isUp(host, time))
-                .toList();
+        var hit = new HashSet<String>(); // looked up, never iterated
+        for (var fault : run.timeline().faults()) {
+            if (fault.isActive(time) && fault.effects().isEmpty() && !fault.isCallFault()) {
+                hit.addAll(fault.target().hosts());
+            }
+        }
+        return hit.isEmpty()
+                ? List.of()
+                : group.stream()
+                        .filter(host -> hit.contains(host) && run.timeline().isUp(host, time))
+                        .toList();
     }
 
     /// The periods in which only impaired replicas could make up a majority, and no other server
     /// was down.
-    private List<Interval> impairedPeriods(List<String> group) {
+    private List<Interval> impairedPeriods(
+            List<String> group, NavigableMap<Long, Integer> connected) {
         var timeline = run.timeline();
         var periods = new ArrayList<Interval>();
         var members = Set.copyOf(group);
-        var times = timeline.changeTimes();
+        var times = connected.navigableKeySet();
         for (long time : times) {
             var impaired = impairedAt(group, time);
             if (!impaired.isEmpty()
-                    && hasMajority(groupStateAt(group, time, List.of()))
+                    && connected.get(time) > group.size() / 2
                     && !hasMajority(groupStateAt(group, time, impaired))
                     && members.containsAll(timeline.cutOffHosts(time))
                     && run.setup().servers().stream()
@@ -222,43 +245,64 @@ public final class ReplicaQuorum {
                 && didAllWritesFail(period.from(), period.to());
     }
 
-    private List<Finding> findQuorumLosses(List<String> group) {
+    private List<Finding> findQuorumLosses(
+            List<String> group, NavigableMap<Long, Integer> connected, List<Interval> impaired) {
         var findings = new ArrayList<Finding>();
-        var states = new TreeMap<Long, Minority>();
-        var stalls = impairedPeriods(group).stream().filter(this::isStall).toList();
+        var stalls = impaired.stream().filter(this::isStall).toList();
+        var jobs =
+                group.stream()
+                        .filter(it ->
+                                !run.setup().servers().contains(it)
+                                        && run.timeline().lives(it).stream()
+                                                .anyMatch(life ->
+                                                        life.ending() == Life.Ending.FINISHED))
+                        .toList();
+        // The times since the majority was lost, with the replicas that were connected then.
+        var minority = new TreeMap<Long, Integer>();
         boolean hasFormed = false;
-        for (long time : run.timeline().changeTimes()) {
-            boolean isStalled = stalls.stream().anyMatch(it -> it.contains(time));
-            var state = groupStateAt(group, time, isStalled ? impairedAt(group, time) : List.of());
-            if (hasMajority(state)
-                    || group.stream().anyMatch(it -> isFinishedNonServer(it, time))) {
-                hasFormed |= hasMajority(state);
-                quorumLossFinding(states, time).ifPresent(findings::add);
-                states.clear();
+        for (var state : connected.entrySet()) {
+            long time = state.getKey();
+            var stalled = stalledAt(group, time, stalls);
+            int count =
+                    stalled.isEmpty()
+                            ? state.getValue()
+                            : groupStateAt(group, time, stalled).connected;
+            if (count > group.size() / 2
+                    || jobs.stream()
+                            .anyMatch(it -> run.timeline().hasExitedSuccessfully(it, time))) {
+                hasFormed |= count > group.size() / 2;
+                quorumLossFinding(group, minority, time, stalls).ifPresent(findings::add);
+                minority.clear();
             } else if (hasFormed) {
-                states.put(time, state);
+                minority.put(time, count);
             }
         }
-        quorumLossFinding(states, run.endNanos()).ifPresent(findings::add);
+        quorumLossFinding(group, minority, run.endNanos(), stalls).ifPresent(findings::add);
         return findings;
     }
 
-    private boolean isFinishedNonServer(String host, long time) {
-        return run.timeline().hasExitedSuccessfully(host, time)
-                && !run.setup().servers().contains(host);
+    private List<String> stalledAt(List<String> group, long time, List<Interval> stalls) {
+        for (var stall : stalls) {
+            if (stall.contains(time)) {
+                return impairedAt(group, time);
+            }
+        }
+        return List.of();
     }
 
-    private Optional<Finding> quorumLossFinding(NavigableMap<Long, Minority> states, long to) {
+    private Optional<Finding> quorumLossFinding(
+            List<String> group,
+            NavigableMap<Long, Integer> states,
+            long to,
+            List<Interval> stalls) {
         if (states.isEmpty()
                 || states.firstKey() == to
                 || !isNamedInScenario && !didAllWritesFail(states.firstKey(), to)) {
             return Optional.empty();
         }
         long from = states.firstKey();
-        var worst =
-                states.values().stream()
-                        .min(Comparator.comparingInt(Minority::connected))
-                        .orElseThrow();
+        long worstTime = Collections.min(states.entrySet(), Map.Entry.comparingByValue()).getKey();
+        var worst = groupStateAt(group, worstTime, stalledAt(group, worstTime, stalls));
         boolean isLong = to - from > run.recoveryBoundNanos();
         boolean isPermanent = to == run.endNanos() && run.timeline().lastFaultEndNanos().isEmpty();
         return Optional.of(
@@ -270,7 +314,7 @@ public final class ReplicaQuorum {
                         Finding.Certainty.FOUND,
                         new SimTime(from),
                         new SimTime(to),
-                        states.firstEntry().getValue().entry,
+                        run.entryIndexAt(from),
                         "no majority of %s was %s for %s: %s at worst, %s needed"
                                 .formatted(
                                         abbreviateNames(worst.replicas),
@@ -283,12 +327,14 @@ public final class ReplicaQuorum {
 
     /// Whether writes were tried during a period longer than `expect.slo`, and none succeeded.
     private boolean didAllWritesFail(long from, long to) {
+        if (to - from <= run.sloNanos()) {
+            return false;
+        }
         var writes =
                 run.calls().stream()
                         .filter(it -> it.isWrite() && from <= it.fromNanos() && it.fromNanos() < to)
                         .toList();
-        return to - from > run.sloNanos()
-                && writes.stream().noneMatch(it -> it.isSuccess() && it.toNanos() <= to)
+        return writes.stream().noneMatch(it -> it.isSuccess() && it.toNanos() <= to)
                 && run.calls().stream()
                         .anyMatch(it ->
                                 it.isWrite()

@@ -1,5 +1,6 @@
 package io.faultline.report.diagnosis;
 
+import io.faultline.model.entity.OmittedTraffic;
 import io.faultline.model.observation.EntityObserved.MessageDiscarded;
 import io.faultline.model.observation.EntityObserved.MessageReceived;
 import io.faultline.report.text.NameRanges;
@@ -46,6 +47,12 @@ final class UndeclaredFailures {
                                 role.getValue(),
                                 "ended in the new role " + Printable.sanitize(role.getKey())));
             }
+        }
+        var omitted = OmittedTraffic.in(run.trace());
+        if (omitted.isPresent()) {
+            return Optional.of(
+                    "no host was declared failed, and the trace has no messages since %s; shorten the run"
+                            .formatted(omitted.get().since()));
         }
         var silent = silentHosts();
         return silent.size() > 1

@@ -293,7 +293,8 @@ public enum Invariants implements Invariant {
 
     @Override
     public void watch(Course course, Rules rules, Breaches breaches) {
-        if (definition.requiredObservation().stream().allMatch(course::has)) {
+        var required = definition.requiredObservation();
+        if (required.isEmpty() || course.has(required.get())) {
             definition.watcher().watch(course, rules, breaches);
         }
     }

@@ -2,9 +2,9 @@ package io.faultline.report.metric;
 
 import io.faultline.report.metric.ResponseWait.Ending;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /// Computes latency, error rate and outage metrics from the calls that client programs made in a
 /// run. All metrics of a run share one instance, which caches the timed calls until the trace
@@ -15,7 +15,7 @@ final class CallStatistics {
     private int entriesRead = -1;
 
     /// The calls of the selected clients and operations, in any phase.
-    private Stream<ResponseWait> selectedCalls(Sieve sieve) {
+    private List<ResponseWait> selectedCalls(Sieve sieve) {
         var trace = sieve.trace();
         if (entriesRead != trace.size()) {
             entriesRead = trace.size();
@@ -25,14 +25,31 @@ final class CallStatistics {
                             sieve.end(),
                             sieve.isOver());
         }
-        return calls.stream()
-                .filter(call -> sieve.is(Tag.NODE, call.client()))
-                .filter(call -> sieve.is(Tag.OPERATION, call.operation()));
+        if (sieve.value(Tag.NODE).isEmpty() && sieve.value(Tag.OPERATION).isEmpty()) {
+            return calls;
+        }
+        var selected = new ArrayList<ResponseWait>();
+        for (var call : calls) {
+            if (sieve.is(Tag.NODE, call.client()) && sieve.is(Tag.OPERATION, call.operation())) {
+                selected.add(call);
+            }
+        }
+        return selected;
     }
 
     /// A call belongs to the phase of its invocation, so one that hangs cannot leave that phase.
-    Stream<ResponseWait> callsInvokedInPhase(Sieve sieve) {
-        return selectedCalls(sieve).filter(call -> sieve.takes(call.from()));
+    List<ResponseWait> callsInvokedInPhase(Sieve sieve) {
+        var selected = selectedCalls(sieve);
+        if (sieve.value(Tag.DURING).isEmpty()) {
+            return selected;
+        }
+        var invoked = new ArrayList<ResponseWait>();
+        for (var call : selected) {
+            if (sieve.takes(call.from())) {
+                invoked.add(call);
+            }
+        }
+        return invoked;
     }
 
     Samples latencySamples(Sieve sieve) {
@@ -43,39 +60,45 @@ final class CallStatistics {
     }
 
     Tally countCalls(Sieve sieve, Ending ending) {
-        return new Tally(
-                callsInvokedInPhase(sieve).filter(call -> call.ending() == ending).count());
+        return new Tally(count(callsInvokedInPhase(sieve), ending));
+    }
+
+    private static long count(List<ResponseWait> calls, Ending ending) {
+        long count = 0;
+        for (var call : calls) {
+            count += call.ending() == ending ? 1 : 0;
+        }
+        return count;
     }
 
     /// The calls of an extension may raise the rate, but not dilute it: otherwise the settings that
     /// recover more slowly would seem to fail less.
     Ratio errorRate(Sieve sieve) {
-        var whole = errorRate(callsInvokedInPhase(sieve).toList());
-        var planned =
-                errorRate(
-                        callsInvokedInPhase(sieve)
-                                .filter(it -> sieve.isPlanned(it.from()))
-                                .toList());
+        var invoked = new ArrayList<>(callsInvokedInPhase(sieve));
+        var whole = errorRate(invoked);
+        invoked.removeIf(it -> !sieve.isPlanned(it.from()));
+        var planned = errorRate(invoked);
         return !planned.isEmpty() && planned.share() > whole.share() ? planned : whole;
     }
 
     private static Ratio errorRate(List<ResponseWait> calls) {
-        long failed = calls.stream().filter(it -> it.ending() == Ending.FAILED).count();
-        return new Ratio(
-                failed,
-                failed + calls.stream().filter(it -> it.ending() == Ending.ANSWERED).count());
+        long failed = count(calls, Ending.FAILED);
+        return new Ratio(failed, failed + count(calls, Ending.ANSWERED));
     }
 
     /// The periods in which any call is waiting, divided at each response.
     Samples responseGaps(Sieve sieve) {
         var responses = new TreeSet<Long>();
-        selectedCalls(sieve)
-                .filter(call -> call.ending() == Ending.ANSWERED)
-                .forEach(call -> responses.add(call.until().nanos()));
+        var selected = selectedCalls(sieve);
+        for (var call : selected) {
+            if (call.ending() == Ending.ANSWERED) {
+                responses.add(call.until().nanos());
+            }
+        }
         var gaps = new Samples();
         long from = 0;
         long until = 0;
-        for (var call : selectedCalls(sieve).toList()) {
+        for (var call : selected) {
             if (call.from().nanos() > until) {
                 splitAtResponses(from, until, responses.subSet(from, until), sieve, gaps);
                 from = call.from().nanos();

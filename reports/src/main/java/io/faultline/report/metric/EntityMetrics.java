@@ -2,6 +2,7 @@ package io.faultline.report.metric;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.model.Kind;
+import io.faultline.model.entity.OmittedTraffic;
 import io.faultline.model.observation.EntityObserved.DurationMeasured;
 import io.faultline.model.observation.EntityObserved.MessageReceived;
 import io.faultline.model.observation.EntityObserved.ResponseReceived;
@@ -21,7 +22,6 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// The latencies that exist only for entities. Each is measured separately for every value of its
 /// tag.
@@ -69,13 +69,15 @@ public enum EntityMetrics implements Metric {
         ObjLongConsumer<String> add =
                 (name, nanos) -> samples.computeIfAbsent(name, _ -> new Samples()).add(nanos);
         switch (this) {
-            case METHOD_LATENCY ->
-                    readDurations(
-                            sieve,
-                            add,
-                            MessageReceived.class,
-                            ResponseReceived.class,
-                            RpcTimedOut.class);
+            case METHOD_LATENCY -> {
+                readDurations(
+                        sieve,
+                        add,
+                        MessageReceived.class,
+                        ResponseReceived.class,
+                        RpcTimedOut.class);
+                OmittedTraffic.in(sieve.trace()).ifPresent(it -> it.forEachLatency(add));
+            }
             case ROLE_VACANCY -> readVacancies(sieve, add);
             case PHASE_LATENCY ->
                     PhasePeriod.in(sieve.trace()).stream()
@@ -87,11 +89,9 @@ public enum EntityMetrics implements Metric {
     }
 
     private static void readDurations(Sieve sieve, ObjLongConsumer<String> add, Class<?>... kinds) {
-        var timedOut =
-                Annotation.in(sieve.trace(), RpcTimedOut.MessageType.class).stream()
-                        .collect(
-                                Collectors.toMap(
-                                        it -> it.entry().index(), it -> it.value().name()));
+        var timedOut = new HashMap<Integer, String>(); // looked up, never iterated
+        Annotation.in(sieve.trace(), RpcTimedOut.MessageType.class)
+                .forEach(it -> timedOut.put(it.entry().index(), it.value().name()));
         // A message goes by its type, unless its method is asked for.
         var asked = sieve.value(Tag.METHOD).orElse("");
         BiFunction<String, Optional<String>, String> name =

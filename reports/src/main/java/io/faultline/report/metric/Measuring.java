@@ -1,7 +1,6 @@
 package io.faultline.report.metric;
 
 import io.faultline.kernel.Trace;
-import io.faultline.model.history.AttemptSeries.Attempt;
 import io.faultline.model.history.AttemptSeries.Outcome;
 import io.faultline.report.belief.BeliefHistory;
 import io.faultline.report.course.Authority;
@@ -9,6 +8,7 @@ import io.faultline.report.course.Course;
 import io.faultline.report.invariant.history.Servers;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,33 +68,40 @@ public final class Measuring {
     /// calls. Adds nothing if the finished run has no calls.
     public void addCalls(Frame frame) {
         var latency = new Part(ProgramMetrics.CLIENT_LATENCY, Map.of());
-        if (!hasCalls(latency, frame)) {
+        if (callsOf(latency, frame).isEmpty()) {
             return;
         }
         ProgramMetrics.callMetrics().forEach(metric -> add(new Part(metric, Map.of()), frame));
+        var operations = new HashSet<String>(); // looked up, never iterated
+        callsOf(latency, frame).forEach(it -> operations.add(it.operation()));
         for (var tag : List.of(Tag.OPERATION, Tag.DURING)) {
-            tag.choices().stream()
-                    .map(value -> new Part(latency.metric(), Map.of(tag, value)))
-                    .filter(part -> hasCalls(part, frame))
-                    .forEach(part -> add(part, frame));
+            for (var value : tag.choices()) {
+                if (tag == Tag.OPERATION && !operations.contains(value)) {
+                    continue;
+                }
+                var part = new Part(latency.metric(), Map.of(tag, value));
+                if (tag == Tag.OPERATION || !callsOf(part, frame).isEmpty()) {
+                    add(part, frame);
+                }
+            }
         }
     }
 
     /// Adds the latency of attempts, with the answered and the abandoned ones of each dependency.
     public void addAttempts(Frame frame) {
         var all = new Part(ProgramMetrics.ATTEMPT_LATENCY, Map.of());
+        var added = new HashSet<List<?>>(); // looked up, never iterated
         for (var traffic : course(all).clientHistory().requests().dependencies()) {
-            traffic.series()
-                    .attempts(0)
-                    .map(Attempt::outcome)
-                    .filter(it -> it == Outcome.ANSWERED || it == Outcome.ABANDONED)
-                    .filter(_ -> !traffic.isAmongReplicas())
-                    .distinct()
-                    .sorted()
-                    .forEach(it -> {
-                        add(all, frame);
-                        add(ProgramMetrics.attempts(traffic.caller(), traffic.callee(), it), frame);
-                    });
+            for (var outcome : List.of(Outcome.ANSWERED, Outcome.ABANDONED)) {
+                if (!traffic.isAmongReplicas()
+                        && traffic.series().has(outcome)
+                        && added.add(List.of(traffic.caller(), traffic.callee(), outcome))) {
+                    add(all, frame);
+                    add(
+                            ProgramMetrics.attempts(traffic.caller(), traffic.callee(), outcome),
+                            frame);
+                }
+            }
         }
     }
 
@@ -115,10 +122,8 @@ public final class Measuring {
         EntityMetrics.OF_BELIEFS.forEach(it -> add(new Part(it, Map.of()), frame));
     }
 
-    private boolean hasCalls(Part part, Frame frame) {
-        return calls.callsInvokedInPhase(Sieve.of(part.tags(), course(part), frame, calls))
-                .findAny()
-                .isPresent();
+    private List<ResponseWait> callsOf(Part part, Frame frame) {
+        return calls.callsInvokedInPhase(Sieve.of(part.tags(), course(part), frame, calls));
     }
 
     private Course course(Part part) {

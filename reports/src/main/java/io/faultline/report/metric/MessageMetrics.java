@@ -2,6 +2,7 @@ package io.faultline.report.metric;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.entity.OmittedTraffic;
 import io.faultline.model.network.MessageKind;
 import io.faultline.model.observation.EntityObserved.MessageReceived;
 import io.faultline.model.observation.EntityObserved.Received;
@@ -22,6 +23,7 @@ final class MessageMetrics {
     static Supplier<Tally> countDelivered(Sieve sieve) {
         var count = new long[1];
         onDelivery(sieve, (many, _) -> count[0] += many);
+        OmittedTraffic.in(sieve.trace()).ifPresent(it -> it.forEachDelay(_ -> count[0]++));
         return () -> new Tally(count[0]);
     }
 
@@ -35,6 +37,7 @@ final class MessageMetrics {
                         samples.add(delay.toNanos());
                     }
                 });
+        OmittedTraffic.in(sieve.trace()).ifPresent(it -> it.forEachDelay(samples::add));
         return () -> samples;
     }
 

@@ -2,7 +2,6 @@ package io.faultline.report.metric;
 
 import org.HdrHistogram.Histogram;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +22,7 @@ public final class Samples implements Measurement {
     public static final int EXACT = 1024;
 
     private static final int DIGITS = 3;
+    private static final int MAX_NUMBER_BYTES = 9;
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private long count;
@@ -154,30 +154,32 @@ public final class Samples implements Measurement {
     /// Everything that is known of the samples, in a few bytes; equal samples make equal bytes, in
     /// whatever order they came. [#decode] reads them.
     public byte[] encode() {
-        var bytes = new ByteArrayOutputStream();
+        var all = steps();
+        var bytes =
+                ByteBuffer.allocate(
+                        MAX_NUMBER_BYTES
+                                * (5 + (histogram == null ? (int) count : 2 * all.values.length)));
         put(bytes, count);
         if (histogram == null) {
-            var values = Arrays.copyOf(exact, (int) count);
-            Arrays.sort(values);
-            long before = 0;
-            for (long value : values) {
-                put(bytes, value - before);
-                before = value;
+            for (int i = 0; i < all.values.length; i++) {
+                put(bytes, all.values[i] - (i == 0 ? 0 : all.values[i - 1]));
+                for (long repeats = all.count(i) - 1; repeats > 0; repeats--) {
+                    put(bytes, 0);
+                }
             }
-            return bytes.toByteArray();
+            return Arrays.copyOf(bytes.array(), bytes.position());
         }
         put(bytes, min);
         put(bytes, max);
         put(bytes, sumSeconds);
         put(bytes, sumNanos);
         long before = 0;
-        var all = steps();
         for (int i = 0; i < all.values.length; i++) {
             put(bytes, all.values[i] - before);
             put(bytes, all.count(i));
             before = all.values[i];
         }
-        return bytes.toByteArray();
+        return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
     /// Reads what [#encode] has written.
@@ -207,13 +209,13 @@ public final class Samples implements Measurement {
     }
 
     /// Seven bits a byte, the lowest first.
-    private static void put(ByteArrayOutputStream bytes, long number) {
+    private static void put(ByteBuffer bytes, long number) {
         long rest = number;
         while (rest > 0x7f) {
-            bytes.write((int) rest & 0x7f | 0x80);
+            bytes.put((byte) (rest | 0x80));
             rest >>>= 7;
         }
-        bytes.write((int) rest);
+        bytes.put((byte) rest);
     }
 
     private static long get(ByteBuffer bytes) {

@@ -17,6 +17,7 @@ import io.faultline.model.observation.Observed.FaultInjected;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One injection of a fault. Times are nanoseconds.
@@ -43,6 +44,10 @@ public record FaultPeriod(
                     Kind.name(LostRequest.class),
                     Kind.name(LostReply.class));
 
+    private static final Set<String> CALL_KINDS =
+            Stream.of(CallFault.class.getPermittedSubclasses())
+                    .map(Kind::name)
+                    .collect(Collectors.toUnmodifiableSet());
     private static final Set<String> DAMAGING_KINDS =
             Set.of(
                     Kind.name(Wipe.class),
@@ -80,9 +85,7 @@ public record FaultPeriod(
 
     /// Whether it loses or delays a single call.
     public boolean isCallFault() {
-        return Stream.of(CallFault.class.getPermittedSubclasses())
-                .map(Kind::name)
-                .anyMatch(kind()::equals);
+        return CALL_KINDS.contains(kind());
     }
 
     /// As in `disk-full of db at 3.000s`.

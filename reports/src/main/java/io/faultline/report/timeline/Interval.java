@@ -1,7 +1,7 @@
 package io.faultline.report.timeline;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 
 /// An interval of virtual time in nanoseconds, with the set operations that liveness checks need.
@@ -24,7 +24,9 @@ public record Interval(long from, long to) {
     /// The union of some intervals, as disjoint intervals in order of time.
     public static List<Interval> union(List<Interval> intervals) {
         var union = new ArrayList<Interval>();
-        for (var next : intervals.stream().sorted(Comparator.comparing(Interval::from)).toList()) {
+        var sorted = new ArrayList<>(intervals);
+        sorted.sort((one, other) -> Long.compare(one.from, other.from));
+        for (var next : sorted) {
             if (union.isEmpty() || union.getLast().to < next.from) {
                 union.add(next);
             } else {
@@ -44,6 +46,7 @@ public record Interval(long from, long to) {
             start = Math.max(start, other.to);
         }
         parts.add(new Interval(start, to));
-        return parts.stream().filter(it -> it.length() > 0).toList();
+        parts.removeIf(it -> it.length() <= 0);
+        return Collections.unmodifiableList(parts);
     }
 }

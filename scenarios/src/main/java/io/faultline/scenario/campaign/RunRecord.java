@@ -24,11 +24,6 @@ import io.faultline.scenario.execution.DeterminismCheck;
 import io.faultline.scenario.guidance.EpisodeResults;
 import io.faultline.scenario.guidance.Feedback;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,8 +31,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import java.util.zip.DeflaterOutputStream;
-import java.util.zip.InflaterInputStream;
 
 /// What is kept of one run of a campaign: a value that can be sent anywhere, and nothing in it
 /// depends on when or where the run took place.
@@ -279,6 +272,12 @@ public record RunRecord(
                 false);
     }
 
+    /// This record, unless an earlier run of the same had other events. That run may have been
+    /// inconclusive for lack of its messages, which can also change how long it went on.
+    RunRecord withSameEventsAs(RunRecord earlier) {
+        return earlier.isViolation() && !isProvisional() ? earlier.comparedWith(this) : this;
+    }
+
     /// The record of a rerun that was not judged.
     RunRecord repeatedAs(DeterminismCheck.Side rerun) {
         return RecordCopier.in(
@@ -394,22 +393,7 @@ public record RunRecord(
     }
 
     public static String packed(byte[] bytes) {
-        var deflated = new ByteArrayOutputStream();
-        try (var out = new DeflaterOutputStream(deflated)) {
-            out.write(bytes);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return Base64.getEncoder().encodeToString(deflated.toByteArray());
-    }
-
-    private static byte[] unpacked(String text) {
-        var deflated = new ByteArrayInputStream(Base64.getDecoder().decode(text));
-        try (var in = new InflaterInputStream(deflated)) {
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new IllegalArgumentException("invalid measurement: " + text, e);
-        }
+        return PackedBytes.pack(bytes);
     }
 
     /// Reads what [#toJson] has written.
@@ -456,7 +440,7 @@ public record RunRecord(
             case List<?> most when most.size() == 1 -> new Most((Long) most.getFirst());
             case List<?> ratio -> new Ratio((Long) ratio.get(0), (Long) ratio.get(1));
             case Fields frequency -> frequency.as(Frequency.class);
-            case String samples -> Samples.decode(unpacked(samples));
+            case String samples -> Samples.decode(PackedBytes.unpack(samples));
             default -> throw new IllegalArgumentException("invalid measurement: " + value);
         };
     }

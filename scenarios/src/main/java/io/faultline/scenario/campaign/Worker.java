@@ -4,6 +4,7 @@ import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Outcome;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.effect.EffectReport;
+import io.faultline.model.entity.OmittedTraffic;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.scenario.ComparedEffects;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -126,12 +128,37 @@ public final class Worker {
     /// @return empty if the worker was interrupted
     public Optional<RunRecord> produceRecord(Task task) {
         if (task.guided().filter(it -> !it.episodes().isEmpty()).isEmpty()) {
-            return recheck(task, produceRecord(task, runOptions(task), runListener));
+            return recheck(task, produceFirstRecord(task));
         }
         var reduced = new EpisodeReducer(task, loadScenario(task), this::runUnannounced).reduce();
         var record = reduced.record().filter(_ -> !interrupted);
         record.ifPresent(it -> reduced.run().ifPresent(run -> runListener.accept(it, run)));
         return recheck(reduced.task(), record);
+    }
+
+    /// A clean seed of a search needs no report, and so no messages in its trace. Any other is run
+    /// again with them.
+    private Optional<RunRecord> produceFirstRecord(Task task) {
+        if (task.search().isEmpty() || task.guided().isPresent()) {
+            return produceRecord(task, runOptions(task), runListener);
+        }
+        var needsReport = new AtomicBoolean();
+        var record =
+                produceRecord(
+                        task,
+                        runOptions(task).withoutTraffic(),
+                        (first, run) -> {
+                            needsReport.set(
+                                    !first.signature().isClean()
+                                            && OmittedTraffic.in(run.result().trace()).isPresent());
+                            if (!needsReport.get()) {
+                                runListener.accept(first, run);
+                            }
+                        });
+        return needsReport.get()
+                ? produceRecord(task, runOptions(task), runListener)
+                        .map(it -> it.withSameEventsAs(record.orElseThrow()))
+                : record;
     }
 
     private EpisodeReducer.Execution runUnannounced(Task task) {

@@ -10,6 +10,7 @@ import io.faultline.model.history.DependencyTraffic;
 import io.faultline.report.sequence.EntityDetails;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Entities;
+import io.faultline.scenario.NeededEvents;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.worker.SimulationHandle;
@@ -21,6 +22,9 @@ import java.util.function.Supplier;
 
 /// Deploys the entities of a run.
 final class EntitiesRuntime extends SystemRuntime {
+
+    /// The messages and timers that a trace keeps, which take about half a gigabyte.
+    private static final long MAX_KEPT_TRAFFIC = 5_000_000;
 
     private final Entities entities;
 
@@ -43,6 +47,18 @@ final class EntitiesRuntime extends SystemRuntime {
     @Override
     void install(World world) {
         new Deployment(entities.groups(), world).checkEventualInvariantsAt(scenario.phases().end());
+        limitTraffic(world, MAX_KEPT_TRAFFIC);
+    }
+
+    @Override
+    void omitTraffic(World world) {
+        limitTraffic(world, 0);
+    }
+
+    private void limitTraffic(World world, long count) {
+        if (!new NeededEvents(scenario).includeTraffic()) {
+            Deployment.of(world).orElseThrow().limitTraffic(count);
+        }
     }
 
     @Override

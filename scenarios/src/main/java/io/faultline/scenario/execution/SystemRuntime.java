@@ -68,6 +68,9 @@ public sealed class SystemRuntime
     /// Completes a world before it starts.
     void install(World world) {}
 
+    /// Keeps the single messages out of the trace, unless a check needs them.
+    void omitTraffic(World world) {}
+
     /// Runs a prepared world, and releases what the run has acquired.
     ///
     /// @param tracesCalls whether the trace has every system call of native programs

@@ -94,6 +94,10 @@ final class BaselineRecovery {
             if (series.stream().noneMatch(TimedCall::isSuccess)) {
                 continue;
             }
+            if (sample(series).stream().filter(it -> Baseline.mayBeBad(it, slo)).count()
+                    < Degradation.MIN_BAD_CALLS) {
+                continue;
+            }
             // A failure may have begun before the first fault, or without one.
             long firstFault = disruptions.firstFaultTime();
             long start = disruptions.watchedSince();

@@ -99,7 +99,7 @@ final class DegradedWork {
     /// The calls per second before the faults; 0 if they were few, or already declining.
     private double steadyRate(CallCounts calls) {
         int from = calls.activeSeconds().nextSetBit(0) + 1;
-        if (firstFault - from < MIN_BASELINE_SECONDS) {
+        if (from == 0 || firstFault - from < MIN_BASELINE_SECONDS) {
             return 0;
         }
         int half = (firstFault - from) / 2;

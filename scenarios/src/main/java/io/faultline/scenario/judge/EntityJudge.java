@@ -3,6 +3,7 @@ package io.faultline.scenario.judge;
 import io.faultline.model.entity.EntityActivity;
 import io.faultline.model.entity.EntityClass.Capability;
 import io.faultline.model.entity.InvariantResult;
+import io.faultline.model.entity.OmittedTraffic;
 import io.faultline.report.diagnosis.History;
 import io.faultline.report.diagnosis.ProgramSetup;
 import io.faultline.report.invariant.history.TimedCall;
@@ -142,6 +143,13 @@ final class EntityJudge extends HostJudge {
                             "entities can reach %s. If that runs, it uses real time, threads or random numbers"
                                     .formatted(String.join(", ", escapes))));
         }
+        OmittedTraffic.in(run.trace())
+                .ifPresent(it ->
+                        notes.add(
+                                new Note(
+                                        "messages",
+                                        "the trace has no messages or timers since %s, because they are too many; the metrics count all"
+                                                .formatted(it.since()))));
         var orders =
                 entities.groups().stream()
                         .flatMap(it -> it.type().unstableOrders().stream())

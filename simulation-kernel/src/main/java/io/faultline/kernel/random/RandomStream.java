@@ -40,6 +40,10 @@ public final class RandomStream {
         drawn++;
     }
 
+    void skipTo(long position) {
+        drawn = position;
+    }
+
     /// The next 64 bits.
     public long nextLong() {
         return bitsAt(drawn++);
@@ -91,7 +95,7 @@ public final class RandomStream {
     }
 
     /// How many draws the sequence has given.
-    long drawn() {
+    public long drawn() {
         return drawn;
     }
 

@@ -46,9 +46,18 @@ public final class RandomStreams {
 
     /// A new stream whose name is the `toString` of its owner. That name is not stored, so the
     /// owner must keep the stream, and nobody else may ask for one of that name.
-    public RandomStream newStream(Object owner) {
-        var stream = derive(owner);
+    ///
+    /// @param position the number of draws that it skips
+    public RandomStream newStream(Object owner, long position) {
+        var stream = transientStream(owner, position);
         owned.add(stream);
+        return stream;
+    }
+
+    /// The same for use within one event. It is neither [reseeded][#reseed] nor [counted][#drawn].
+    public RandomStream transientStream(Object name, long position) {
+        var stream = derive(name);
+        stream.skipTo(position);
         return stream;
     }
 
