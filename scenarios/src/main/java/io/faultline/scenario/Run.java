@@ -43,6 +43,10 @@ public record Run(Result result, SimulationOutput remains) {
     /// The name of the judgement on a run that was ended early since memory was full.
     public static final String FITS_INTO_MEMORY = CheckKind.MEMORY.idWithoutKey().name();
 
+    /// A longer run that ends in an error, such as a storm of messages, is not repeated for its
+    /// report.
+    private static final int MAX_REPEATED_ERROR_TRACE = 500_000;
+
     /// An observer of a run.
     @FunctionalInterface
     public interface Watcher {
@@ -214,6 +218,7 @@ public record Run(Result result, SimulationOutput remains) {
         var scenario = finished.scenario();
         var remains = finished.output();
         var trace = remains.trace();
+        boolean isStorm = remains.failure().isPresent() && trace.size() > MAX_REPEATED_ERROR_TRACE;
         var result =
                 new Result(
                         scenario.name(),
@@ -242,7 +247,9 @@ public record Run(Result result, SimulationOutput remains) {
                                 .map(ClientProgressCheck::degradations)
                                 .orElse(List.of()),
                         new PassingRuns(),
-                        SystemRuntime.of(planned).details(options.alteration(), trace),
+                        isStorm
+                                ? Optional.empty()
+                                : SystemRuntime.of(planned).details(options.alteration(), trace),
                         remains.failure().map(Conclusion::ofError));
         Predicate<String> mayEnd =
                 host ->

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,6 +37,11 @@ public final class BucketMap {
     private final int[] nodeIndexByShard;
     private final String[] failureDomainByShard;
     private final long failureDomainCount;
+
+    // For each rank, the number of consecutive ranks from it on that are in the same place.
+    private final int[] sameDomainFrom;
+    private final int[] sameNodeFrom;
+
     private final List<Bucket> buckets = new ArrayList<>();
     private final List<SortedSet<Integer>> bucketIdsByShard;
     private final int[] loadByShard;
@@ -58,12 +64,24 @@ public final class BucketMap {
                         .map(this::failureDomainOf)
                         .toArray(String[]::new);
         this.failureDomainCount = Stream.of(failureDomainByShard).distinct().count();
+        sameDomainFrom =
+                runLengths(it -> failureDomainByShard[it].equals(failureDomainByShard[it + 1]));
+        sameNodeFrom = runLengths(it -> nodeIndexByShard[it] == nodeIndexByShard[it + 1]);
         this.bucketIdsByShard =
                 Stream.generate(() -> (SortedSet<Integer>) new TreeSet<Integer>())
                         .limit(shardCount)
                         .toList();
         this.loadByShard = new int[shardCount];
         topology.partitionIds().forEach(owner -> createInitialBuckets(owner, topology.entities()));
+    }
+
+    private int[] runLengths(IntPredicate isLikeNext) {
+        var lengths = new int[shardCount];
+        for (int rank = shardCount - 1; rank >= 0; rank--) {
+            lengths[rank] =
+                    rank + 1 < shardCount && isLikeNext.test(rank) ? lengths[rank + 1] + 1 : 1;
+        }
+        return lengths;
     }
 
     /// Without a placement constraint, all locations are in one failure domain.
@@ -155,14 +173,25 @@ public final class BucketMap {
         long fewest = minCopiesPerDomain(copies);
         Optional<PartitionId> best = Optional.empty();
         long least = Long.MAX_VALUE;
-        for (int step = 0; step < shardCount - 1 && least > fewest; step++) {
+        int step = 0;
+        while (step < shardCount - 1 && least > fewest) {
             long turn = (long) bucket.id() * settings.replicas() + step;
             int offset = step < replicaSpread ? (int) (turn % replicaSpread) : step;
             var site = new PartitionId((bucket.owner().rank() + 1 + offset) % shardCount);
             long neighbours = copiesInSameDomain(site, copies);
-            if (neighbours < least && !sharesNodeWith(site, copies) && healthy.test(site)) {
-                best = Optional.of(site);
-                least = neighbours;
+            // The next steps take the following ranks, until the offset wraps around.
+            int straight =
+                    step < replicaSpread ? replicaSpread - Math.max(offset, step) : shardCount;
+            if (neighbours >= least) {
+                step += Math.min(straight, sameDomainFrom[site.rank()]);
+            } else if (sharesNodeWith(site, copies)) {
+                step += Math.min(straight, sameNodeFrom[site.rank()]);
+            } else {
+                if (healthy.test(site)) {
+                    best = Optional.of(site);
+                    least = neighbours;
+                }
+                step++;
             }
         }
         return best;

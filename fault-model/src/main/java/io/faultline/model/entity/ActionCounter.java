@@ -18,12 +18,17 @@ final class ActionCounter {
     /// error then waits for this many further actions at most.
     private static final int MAX_ACTIONS_WITHOUT_LINE = 100;
 
+    /// In addition, a collection may grow once at each entity.
+    private static final int MAX_GROWING_MESSAGES = 10_000;
+
     private final long[] instants;
     private final int[] counts;
     private final int maxAtOneInstant;
     private final long maxInFlight;
     private int untilSample = SAMPLING_INTERVAL;
     private boolean isStorm;
+    private int lastItems;
+    private int growingMessages;
     private int actionsWithoutLine;
     private EntityHost sampledHost;
     private Throwable sampledStack;
@@ -57,6 +62,18 @@ final class ActionCounter {
                     "%s adds to a storm of more than %s pending messages and timers in %s; let each"
                             + " cause at most one more on average",
                     host, maxInFlight);
+        }
+    }
+
+    /// Counts the consecutive messages that each carry more items than the previous one.
+    void countItems(EntityHost host, int items) {
+        growingMessages = items > lastItems ? growingMessages + 1 : 0;
+        lastItems = items;
+        if (growingMessages > MAX_GROWING_MESSAGES + counts.length) {
+            refuse(
+                    "%s sends a collection that has grown in each of the last %s messages, in %s;"
+                            + " send only what is new",
+                    host, growingMessages);
         }
     }
 

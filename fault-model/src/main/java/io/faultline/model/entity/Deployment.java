@@ -26,6 +26,9 @@ public final class Deployment implements RoleRegistry {
     /// A `start` method that returns sooner has only set its entity up.
     private static final Duration MIN_JOB_TIME = Duration.ofSeconds(3);
 
+    /// This many items of a collection burden the collector as much as a message in the trace.
+    private static final int ITEMS_PER_MESSAGE = 4;
+
     private final Simulation simulation;
     private final Map<String, EntityHost> hosts = new LinkedHashMap<>();
     private final SortedMap<String, List<String>> hostsByGroup = new TreeMap<>();
@@ -102,6 +105,12 @@ public final class Deployment implements RoleRegistry {
     /// fire.
     public void limitTraffic(long count) {
         keptTraffic = count;
+    }
+
+    /// Counts the items of the collections in a message.
+    void countItems(EntityHost sender, int items) {
+        actions.countItems(sender, items);
+        keptTraffic -= items / ITEMS_PER_MESSAGE;
     }
 
     /// @param host whose event is running
@@ -234,6 +243,16 @@ public final class Deployment implements RoleRegistry {
                                 .map(Incarnation::entity)
                                 .filter(type::isInstance)
                                 .toList());
+    }
+
+    /// Frees what the entities hold, so that a run that has exhausted the heap can be reported.
+    void discardFields() {
+        for (var host : hosts.values()) {
+            var incarnation = host.incarnation();
+            if (incarnation.isPresent() && incarnation.get().isConstructed()) {
+                UserFields.clear(incarnation.get().entity());
+            }
+        }
     }
 
     void membershipChanged() {

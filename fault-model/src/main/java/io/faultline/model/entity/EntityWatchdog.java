@@ -1,10 +1,15 @@
 package io.faultline.model.entity;
 
+import com.sun.management.ThreadMXBean;
+
 import io.faultline.kernel.SimTime;
 
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -14,6 +19,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Runs entities on another thread, and abandons that if one step loops or waits in real time. Java
@@ -42,8 +48,12 @@ public final class EntityWatchdog {
                 return executor;
             });
 
-    /// A shorter trace cannot be what has filled the heap.
-    private static final int LONG_TRACE = 100_000;
+    /// The trace of a shorter run cannot be what has filled the heap.
+    private static final int LONG_RUN_EVENTS = 100_000;
+
+    private static final ThreadMXBean THREAD_BEAN =
+            (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    private static final int LOOKS_FOR_LINE = 20;
 
     /// Given up to report an entity that still holds all other memory.
     private static final AtomicReference<byte[]> RESERVE = new AtomicReference<>(new byte[4 << 20]);
@@ -52,6 +62,8 @@ public final class EntityWatchdog {
     private final long seed;
     private volatile Thread thread;
     private volatile boolean isHurried;
+    private BooleanSupplier isHeapNearlyFull = () -> false;
+    private long allocatedAtStart;
 
     /// The simulation writes these without a fence; a step that is stuck has long made them
     /// visible.
@@ -93,6 +105,7 @@ public final class EntityWatchdog {
                 EXECUTORS
                         .get()
                         .submit(() -> {
+                            allocatedAtStart = allocatedBytes(Thread.currentThread());
                             thread = Thread.currentThread();
                             thread.setContextClassLoader(loader);
                             return run.get();
@@ -103,20 +116,60 @@ public final class EntityWatchdog {
             if (e.getCause() instanceof Error error) {
                 throw error;
             }
-            if (e.getCause().getCause() instanceof OutOfMemoryError
-                    && deployment.simulation().trace().size() < LONG_TRACE) {
-                throw new RunawayException(
-                        "seed %s: at %s, the heap is full%s; unless that allocates without end, allow more memory with FAULTLINE_JAVA_OPTS=-Xmx8g"
-                                .formatted(
-                                        seed,
-                                        new SimTime(deployment.now()),
-                                        deployment
-                                                .recentActivity()
-                                                .map(", with "::concat)
-                                                .orElse("")));
+            if (e.getCause().getCause() instanceof OutOfMemoryError && isShortRun()) {
+                throw heapIsFull(deployment.recentActivity());
             }
             throw (RuntimeException) e.getCause();
         }
+    }
+
+    private boolean isShortRun() {
+        return deployment.simulation().executed() < LONG_RUN_EVENTS;
+    }
+
+    private RunawayException heapIsFull(Optional<String> activity) {
+        return new RunawayException(
+                "seed %s: at %s, the heap is full%s; unless that allocates without end, allow more memory with FAULTLINE_JAVA_OPTS=-Xmx8g"
+                        .formatted(
+                                seed,
+                                new SimTime(deployment.now()),
+                                activity.map(", with "::concat).orElse("")));
+    }
+
+    /// Sets what tells whether too little of the heap is left. The collector would otherwise take
+    /// minutes to give up on small objects.
+    public void watchHeap(BooleanSupplier isNearlyFull) {
+        isHeapNearlyFull = isNearlyFull;
+    }
+
+    /// Ends a short run that has filled the heap, and names the line in which it is seen most.
+    /// Another run may have filled the heap that both share, so this one must have allocated
+    /// enough.
+    private void checkHeap() {
+        if (isShortRun()
+                && thread != null
+                && allocatedBytes(thread) - allocatedAtStart > Runtime.getRuntime().maxMemory() / 2
+                && isHeapNearlyFull.getAsBoolean()) {
+            var counts = new TreeMap<String, Integer>();
+            for (int i = 0; i < LOOKS_FOR_LINE; i++) {
+                var running = host;
+                UserException.lineIn(thread.getStackTrace())
+                        .filter(_ -> running != null)
+                        .ifPresent(it -> counts.merge(running + " in " + it, 1, Integer::sum));
+            }
+            if (!counts.isEmpty()) {
+                deployment.simulation().interrupt();
+                EXECUTORS.remove();
+                throw heapIsFull(
+                        Optional.of(
+                                Collections.max(counts.entrySet(), Map.Entry.comparingByValue())
+                                        .getKey()));
+            }
+        }
+    }
+
+    private static long allocatedBytes(Thread by) {
+        return THREAD_BEAN.getThreadAllocatedBytes(by.threadId());
     }
 
     private <T> T await(Future<T> result) throws ExecutionException {
@@ -128,6 +181,7 @@ public final class EntityWatchdog {
                     return result.get(PERIOD.toNanos(), TimeUnit.NANOSECONDS);
                 } catch (TimeoutException _) {
                     stall.check();
+                    checkHeap();
                 } catch (InterruptedException _) {
                     wasInterrupted = true;
                     hurry();
@@ -151,15 +205,14 @@ public final class EntityWatchdog {
             if (running == null) {
                 return;
             }
-            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-            long processorTime = threads.getThreadCpuTime(thread.threadId());
+            long processorTime = THREAD_BEAN.getThreadCpuTime(thread.threadId());
             if (step != steps) {
                 step = steps;
                 processorTimeAtStart = processorTime;
                 waited = Duration.ZERO;
                 return;
             }
-            var info = threads.getThreadInfo(thread.threadId());
+            var info = THREAD_BEAN.getThreadInfo(thread.threadId());
             if (info == null) { // the run has just ended
                 return;
             }

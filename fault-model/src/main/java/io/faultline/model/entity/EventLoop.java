@@ -113,6 +113,7 @@ final class EventLoop {
             owner.fail(name, e);
         } catch (OutOfMemoryError e) {
             EntityWatchdog.releaseReserve();
+            deployment.discardFields();
             deployment.actions().noteActivity(host, e);
             throw e;
         }

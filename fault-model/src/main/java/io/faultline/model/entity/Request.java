@@ -20,11 +20,22 @@ final class Request extends EntityMessage {
         caller.loop().noteSend();
         from.deployment().actions().count(from);
         var type = to.group().type().messageType(method.name(), arguments);
+        countItems(from, arguments);
         var values = Arguments.of(method.parameterNames(), arguments).typed(type);
         var rpc = method.isBlocking() ? new Rpc(caller, to, method, type) : null;
         from.deployment().traffic().noteMessage(from, to, method, arguments);
         new Request(from, to, method, values, rpc).send();
         return rpc == null ? null : rpc.awaitResult();
+    }
+
+    private static void countItems(EntityHost from, Object[] arguments) {
+        int items = 0;
+        for (var argument : arguments) {
+            items += Values.itemsIn(argument);
+        }
+        if (items > 0) {
+            from.deployment().countItems(from, items);
+        }
     }
 
     @Override

@@ -55,6 +55,21 @@ final class UserFields {
         }
     }
 
+    /// Sets all references to null. It links no lambda, which would take memory.
+    static void clear(NodeEntity entity) {
+        for (Class<?> type = entity.getClass();
+                type != NodeEntity.class;
+                type = type.getSuperclass()) {
+            for (var field : type.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers())
+                        && !field.getType().isPrimitive()
+                        && field.trySetAccessible()) {
+                    write(field, entity, null);
+                }
+            }
+        }
+    }
+
     static void write(Field field, Object owner, Object value) {
         try {
             field.set(owner, value);

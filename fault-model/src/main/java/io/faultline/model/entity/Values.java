@@ -3,9 +3,9 @@ package io.faultline.model.entity;
 import java.lang.reflect.Array;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -53,6 +53,16 @@ final class Values {
         return ValueType.isCommonScalar(value) || value instanceof Long
                 ? value
                 : new Values(owner).copy(value);
+    }
+
+    /// The size of a collection or map; 0 for any other value.
+    static int itemsIn(Object value) {
+        if (value == null || ValueType.isCommonScalar(value) || value instanceof NodeEntity) {
+            return 0;
+        }
+        return value instanceof Collection<?> items
+                ? items.size()
+                : value instanceof Map<?, ?> map ? map.size() : 0;
     }
 
     private static NodeEntity referenceFor(NodeEntity owner, NodeEntity entity) {
@@ -151,7 +161,7 @@ final class Values {
                     case PriorityQueue<?> queue -> new PriorityQueue<>(forAny(queue.comparator()));
                     default -> new ArrayList<>(items.length);
                 };
-        Collections.addAll(copy, items);
+        copy.addAll(Arrays.asList(items));
         return copy;
     }
 

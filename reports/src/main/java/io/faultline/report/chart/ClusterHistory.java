@@ -38,6 +38,7 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.text.Ranks;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -339,16 +340,15 @@ final class ClusterHistory {
 
     private static void addBucketLine(
             List<String> lines, String what, List<? extends Collection<Integer>> some) {
-        var all =
-                some.stream()
-                        .flatMap(Collection::stream)
-                        .distinct()
-                        .sorted()
-                        .map(String::valueOf)
-                        .toList();
+        var all = new BitSet();
+        some.forEach(it -> it.forEach(all::set));
         if (!all.isEmpty()) {
-            var noun = all.size() == 1 ? " bucket " : " buckets ";
-            lines.add(what + noun + NameRanges.abbreviate(all, MAX_NAMES));
+            var noun = all.cardinality() == 1 ? " bucket " : " buckets ";
+            lines.add(
+                    what
+                            + noun
+                            + NameRanges.abbreviate(
+                                    all.stream().mapToObj(String::valueOf).iterator(), MAX_NAMES));
         }
     }
 

@@ -82,14 +82,14 @@ public final class PeerExclusionTracker {
     }
 
     /// Whether one peer has excluded another.
-public boolean hasExcluded(NodeId peer, NodeId other) {
-return excludedPeers.getOrDefault(peer, Set.of()).contains(other);
-}
+    public boolean hasExcluded(NodeId peer, NodeId other) {
+        return excludedPeers.getOrDefault(peer, Set.of()).contains(other);
+    }
 
-/// Whether two peers have excluded each other.
-public boolean haveExcludedEachOther(NodeId one, NodeId other) {
-return hasExcluded(one, other) && hasExcluded(other, one);
-}
+    /// Whether two peers have excluded each other.
+    public boolean haveExcludedEachOther(NodeId one, NodeId other) {
+        return hasExcluded(one, other) && hasExcluded(other, one);
+    }
 
     /// Whether any two peers have excluded each other.
     public boolean hasMutualExclusion() {

@@ -1,15 +1,14 @@
 package io.faultline.report.text;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Abbreviates a list of names by collapsing consecutively numbered ones into ranges, as in `n0–n3
 /// n7 db`.
 public final class NameRanges {
 
-    private static final Pattern NUMBERED_NAME = Pattern.compile("(.*?)(0|[1-9]\\d{0,8})");
+    private static final int MAX_DIGITS = 9;
 
     private NameRanges() {}
 
@@ -17,20 +16,28 @@ public final class NameRanges {
     ///
     /// @param most the maximum number of names and ranges; `…` replaces the rest
     public static String abbreviate(List<String> names, int most) {
+        return abbreviate(names.iterator(), most);
+    }
+
+    /// The same, without reading the names that are left out.
+    public static String abbreviate(Iterator<String> names, int most) {
         var ranges = new ArrayList<String>();
-        int first = 0;
-        while (first < names.size()) {
-            int last = first;
-            while (last + 1 < names.size()
-                    && areConsecutive(names.get(last), names.get(last + 1))) {
-                last++;
+        var next = names.hasNext() ? names.next() : null;
+        while (next != null && ranges.size() <= most) {
+            var first = next;
+            var last = next;
+            int count = 1;
+            for (next = names.hasNext() ? names.next() : null;
+                    next != null && areConsecutive(last, next);
+                    next = names.hasNext() ? names.next() : null) {
+                last = next;
+                count++;
             }
-            if (last - first >= 2) {
-                ranges.add(names.get(first) + "–" + names.get(last));
+            if (count > 2) {
+                ranges.add(first + "–" + last);
             } else {
-                ranges.addAll(names.subList(first, last + 1));
+                ranges.addAll(count == 1 ? List.of(first) : List.of(first, last));
             }
-            first = last + 1;
         }
         return ranges.size() <= most
                 ? String.join(" ", ranges)
@@ -38,11 +45,27 @@ public final class NameRanges {
     }
 
     private static boolean areConsecutive(String name, String next) {
-        Matcher one = NUMBERED_NAME.matcher(name);
-        Matcher other = NUMBERED_NAME.matcher(next);
-        return one.matches()
-                && other.matches()
-                && one.group(1).equals(other.group(1))
-                && Integer.parseInt(one.group(2)) + 1 == Integer.parseInt(other.group(2));
+        int at = numberStart(name);
+        return at < name.length()
+                && at == numberStart(next)
+                && name.regionMatches(0, next, 0, at)
+                && at < next.length()
+                && Integer.parseInt(name, at, name.length(), 10) + 1
+                        == Integer.parseInt(next, at, next.length(), 10);
+    }
+
+    /// Where the number at the end of a name begins. It has no leading zero.
+    private static int numberStart(String name) {
+        int at = name.length();
+        while (at > 0
+                && name.length() - at < MAX_DIGITS
+                && name.charAt(at - 1) >= '0'
+                && name.charAt(at - 1) <= '9') {
+            at--;
+        }
+        while (at < name.length() - 1 && name.charAt(at) == '0') {
+            at++;
+        }
+        return at;
     }
 }

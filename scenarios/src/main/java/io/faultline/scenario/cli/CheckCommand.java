@@ -33,8 +33,8 @@ final class CheckCommand implements Callable<Integer> {
             names = "--determinism",
             description =
                     "Runs the scenario twice, on different threads and with different event queues,"
-                        + " and entities once more in a fresh JVM. If the runs diverge, reports"
-                        + " where and exits with 5.")
+                            + " and entities once more in a fresh JVM. If the runs diverge, reports"
+                            + " where and exits with 5.")
     private boolean determinism;
 
     @Option(

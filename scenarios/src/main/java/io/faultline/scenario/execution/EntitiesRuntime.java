@@ -73,7 +73,9 @@ final class EntitiesRuntime extends SystemRuntime {
 
     @Override
     <T> T contain(World world, Supplier<T> events) {
-        return Deployment.of(world).orElseThrow().watchdog().supervise(events);
+        var watchdog = Deployment.of(world).orElseThrow().watchdog();
+        watchdog.watchHeap(MemoryWatch::isHeapNearlyFull);
+        return watchdog.supervise(events);
     }
 
     @Override
