@@ -558,6 +558,18 @@ class DiagnosisTest {
                 .allMatch(judgement -> judgement.answer() == Answer.HELD);
     }
 
+    /// Above 100 nodes, the ground truth has one cut for all of them instead of one for each pair.
+    @ParameterizedTest
+    @ValueSource(ints = {99, 101})
+    void silenceInALargeSystemLosesTheQuorumToo(int shards) {
+        var silent =
+                SILENT.replace("$fault", "message-loss: {}")
+                        .replace("partitions: 6", "partitions: " + shards);
+        assertThat(labels(whole(silent)))
+                .contains("quorum-loss{prolonged}")
+                .noneMatch(label -> label.startsWith("quorum-misperception"));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// Events that wait while those whose they are may not act.
 class HoldTest {
@@ -235,5 +236,21 @@ class HoldTest {
                         });
         assertThat(said).isEmpty();
         assertThat(simulation.pending()).isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aHoldOfOneOwnerIsNotAskedAboutTheEventsOfAnother(Agenda agenda) {
+        var asked = new ArrayList<>();
+        var said =
+                run(
+                        agenda,
+                        () -> {
+                            simulation.hold(Function.identity(), ann, asked::add);
+                            at(15, () -> ann.say("held"));
+                            at(20, () -> bob.say("free"));
+                        });
+        assertThat(said).containsExactly("20 bob free");
+        assertThat(asked).containsExactly(ann);
     }
 }

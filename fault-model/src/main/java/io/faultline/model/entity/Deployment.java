@@ -8,7 +8,6 @@ import io.faultline.model.RoleRegistry;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.DependencyTraffic;
-import io.faultline.model.observation.EntityObserved.Received;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// The entities of one run, on the nodes of its world.
@@ -53,8 +53,7 @@ public final class Deployment implements RoleRegistry {
     /// How many more messages and timers the trace keeps.
     private long keptTraffic = Long.MAX_VALUE;
 
-    /// Null while the trace has all of them.
-    private OmittedTraffic omittedTraffic;
+    private BiConsumer<Hashed, String> omittedTraffic;
 
     /// When the eventual invariants are next tried. The interval doubles, because one may read all
     /// entities.
@@ -103,7 +102,10 @@ public final class Deployment implements RoleRegistry {
 
     /// Lets the trace keep only this many of the messages that are handled and the timers that
     /// fire.
-    public void limitTraffic(long count) {
+    ///
+    /// @param omitted is given the others, each with the name of its entity
+    public void limitTraffic(long count, BiConsumer<Hashed, String> omitted) {
+        omittedTraffic = omitted;
         keptTraffic = count;
     }
 
@@ -120,15 +122,8 @@ public final class Deployment implements RoleRegistry {
             simulation.observe(what);
             return;
         }
-        if (omittedTraffic == null) {
-            omittedTraffic = new OmittedTraffic(simulation.now());
-            new Annotation<>(simulation.trace().get(0), omittedTraffic)
-                    .attachTo(simulation.trace());
-        }
         simulation.observeUnrecorded(what, host.toString());
-        if (what instanceof Received message) {
-            omittedTraffic.add(message, host.toString());
-        }
+        omittedTraffic.accept(what, host.toString());
     }
 
     void noteReturnOfStart(Duration uptime) {

@@ -10,8 +10,12 @@ import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Threads that do not get on are named, with their lines.
@@ -49,6 +53,20 @@ class HangingTest {
                         "20000 ThreadStuck\\[thread=main, why=waits for a lock that thread 'owner'"
                                 + " had when it ended, at"
                                 + " .*Owner\\.main\\(HangingTest\\.java:\\d+\\)]");
+    }
+
+    static class Acceptors {
+        public static void main(String[] args) throws IOException {
+            try (var server = ServerSocketChannel.open().bind(new InetSocketAddress(8080))) {
+                new Thread(new FutureTask<>(server::accept)).start();
+                server.accept().close();
+            }
+        }
+    }
+
+    @Test
+    void aThreadThatWaitsForItsTurnToAcceptIsIdle() {
+        assertThat(stuckThreadEvents(Acceptors.class, 35_000)).isEmpty();
     }
 
     /// Two threads that take two monitors, each in another order.

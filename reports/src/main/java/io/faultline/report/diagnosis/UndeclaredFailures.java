@@ -1,8 +1,8 @@
 package io.faultline.report.diagnosis;
 
-import io.faultline.model.entity.OmittedTraffic;
 import io.faultline.model.observation.EntityObserved.MessageDiscarded;
 import io.faultline.model.observation.EntityObserved.MessageReceived;
+import io.faultline.report.metric.OmittedTraffic;
 import io.faultline.report.text.NameRanges;
 import io.faultline.report.text.Printable;
 import io.faultline.report.timeline.EntityRole;

@@ -2,7 +2,6 @@ package io.faultline.report.metric;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.model.Kind;
-import io.faultline.model.entity.OmittedTraffic;
 import io.faultline.model.observation.EntityObserved.DurationMeasured;
 import io.faultline.model.observation.EntityObserved.MessageReceived;
 import io.faultline.model.observation.EntityObserved.ResponseReceived;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
@@ -66,8 +66,8 @@ public enum EntityMetrics implements Metric {
     /// The samples for each value of its tag.
     SortedMap<String, Samples> measureEach(Sieve sieve) {
         var samples = new HashMap<String, Samples>();
-        ObjLongConsumer<String> add =
-                (name, nanos) -> samples.computeIfAbsent(name, _ -> new Samples()).add(nanos);
+        Function<String, Samples> named = name -> samples.computeIfAbsent(name, _ -> new Samples());
+        ObjLongConsumer<String> add = (name, nanos) -> named.apply(name).add(nanos);
         switch (this) {
             case METHOD_LATENCY -> {
                 readDurations(
@@ -76,7 +76,7 @@ public enum EntityMetrics implements Metric {
                         MessageReceived.class,
                         ResponseReceived.class,
                         RpcTimedOut.class);
-                OmittedTraffic.in(sieve.trace()).ifPresent(it -> it.forEachLatency(add));
+                OmittedTraffic.in(sieve.trace()).ifPresent(it -> it.addLatenciesTo(named));
             }
             case ROLE_VACANCY -> readVacancies(sieve, add);
             case PHASE_LATENCY ->

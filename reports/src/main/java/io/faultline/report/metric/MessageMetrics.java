@@ -2,7 +2,6 @@ package io.faultline.report.metric;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.entity.OmittedTraffic;
 import io.faultline.model.network.MessageKind;
 import io.faultline.model.observation.EntityObserved.MessageReceived;
 import io.faultline.model.observation.EntityObserved.Received;
@@ -23,7 +22,7 @@ final class MessageMetrics {
     static Supplier<Tally> countDelivered(Sieve sieve) {
         var count = new long[1];
         onDelivery(sieve, (many, _) -> count[0] += many);
-        OmittedTraffic.in(sieve.trace()).ifPresent(it -> it.forEachDelay(_ -> count[0]++));
+        OmittedTraffic.in(sieve.trace()).ifPresent(it -> count[0] += it.deliveries());
         return () -> new Tally(count[0]);
     }
 
@@ -37,7 +36,7 @@ final class MessageMetrics {
                         samples.add(delay.toNanos());
                     }
                 });
-        OmittedTraffic.in(sieve.trace()).ifPresent(it -> it.forEachDelay(samples::add));
+        OmittedTraffic.in(sieve.trace()).ifPresent(it -> it.addDelaysTo(samples));
         return () -> samples;
     }
 

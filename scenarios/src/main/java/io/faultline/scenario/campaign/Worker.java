@@ -4,7 +4,7 @@ import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Outcome;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.effect.EffectReport;
-import io.faultline.model.entity.OmittedTraffic;
+import io.faultline.report.metric.OmittedTraffic;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.scenario.ComparedEffects;

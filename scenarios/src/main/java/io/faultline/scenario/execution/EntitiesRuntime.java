@@ -7,6 +7,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.World;
 import io.faultline.model.entity.Deployment;
 import io.faultline.model.history.DependencyTraffic;
+import io.faultline.report.metric.OmittedTraffic;
 import io.faultline.report.sequence.EntityDetails;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Entities;
@@ -57,7 +58,9 @@ final class EntitiesRuntime extends SystemRuntime {
 
     private void limitTraffic(World world, long count) {
         if (!new NeededEvents(scenario).includeTraffic()) {
-            Deployment.of(world).orElseThrow().limitTraffic(count);
+            Deployment.of(world)
+                    .orElseThrow()
+                    .limitTraffic(count, OmittedTraffic.recorder(world.network().simulation()));
         }
     }
 

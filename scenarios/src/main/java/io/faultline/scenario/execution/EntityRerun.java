@@ -9,6 +9,7 @@ import io.faultline.model.entity.GuestMessages;
 import io.faultline.model.entity.StateRecorder;
 import io.faultline.model.entity.StateRecorder.Point;
 import io.faultline.model.entity.StateRecorder.Variable;
+import io.faultline.report.metric.OmittedTraffic;
 import io.faultline.report.sequence.EntityDetails;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Scenario;
@@ -51,7 +52,10 @@ abstract class EntityRerun implements EntityDetails {
 
             @Override
             public Map<Point, List<Variable>> states(Collection<Point> points) {
-                return SideRun.call(classes, () -> recordStates(points));
+                // The heap may have no room for a second run of that size.
+                return OmittedTraffic.in(original).isPresent()
+                        ? Map.of()
+                        : SideRun.call(classes, () -> recordStates(points));
             }
         };
     }

@@ -26,6 +26,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -226,6 +227,7 @@ class EntityContainmentTest {
         TIMERS,
         OUTPUT,
         STORM,
+        GROWTH,
         WAIT,
         LOOP
     }
@@ -242,6 +244,11 @@ class EntityContainmentTest {
                             case OUTPUT ->
                                     IntStream.iterate(0, it -> it).forEach(_ -> log("retrying"));
                             case STORM -> others(Runaway.class).getFirst().ping();
+                            case GROWTH -> {
+                                if (index() == 0) {
+                                    pass(new ArrayList<>());
+                                }
+                            }
                             case WAIT -> new CompletableFuture<>().get();
                             case LOOP -> spin();
                         }
@@ -256,6 +263,11 @@ class EntityContainmentTest {
 
         private void again() {
             after(Duration.ZERO, this::again);
+        }
+
+        public void pass(List<Integer> visited) {
+            visited.add(index());
+            others(Runaway.class).getFirst().pass(visited);
         }
 
         public void ping() {
@@ -277,6 +289,19 @@ class EntityContainmentTest {
 
         assertThat(run.failure().orElseThrow())
                 .hasMessageContainingAll(" in EntityContainmentTest.java:", message, "seed 1");
+    }
+
+    @Test
+    @Tag("extended")
+    void aCollectionThatGrowsWithEveryMessageEndsTheRunWithItsLine() {
+        var run =
+                scenario(Runaway.class, 2)
+                        .with("entities.e.mistake", Mistake.GROWTH)
+                        .chaos("200s")
+                        .run();
+
+        assertThat(run.failure().orElseThrow())
+                .hasMessageContainingAll(" in EntityContainmentTest.java:", "has grown", "seed 1");
     }
 
     @ParameterizedTest

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,6 +102,21 @@ class EntityScaleTest {
                                 .anyMatch(it ->
                                         it.isTotal() && it.from().isEmpty() && it.to().isEmpty()))
                 .isEqualTo(clogsAll);
+    }
+
+    /// Above 100 nodes, the ground truth has one cut for all of them instead of one for each pair.
+    @ParameterizedTest
+    @Tag("extended")
+    @ValueSource(ints = {90, 110})
+    void shardsThatHearNobodyAreCutOffAndNoCascade(int shards) {
+        var run =
+                example("shards")
+                        .with("shards", shards)
+                        .with("faults", "[{ during: 1s..4s, message-loss: {} }]")
+                        .run();
+
+        assertThat(result(run, "never quorum-loss").answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(result(run, "never cascade").answer()).isEqualTo(Answer.HELD);
     }
 
     @Test

@@ -82,7 +82,7 @@ class OmittedTrafficTest {
                                 example("raft")
                                         .fault(
                                                 "{ after: { timer-fired: {} }, times: 1, for: 1s,"
-                                                    + " crash: { nodes: [raft1] } }"),
+                                                        + " crash: { nodes: [raft1] } }"),
                                 example("raft")
                                         .with(
                                                 "thresholds",
