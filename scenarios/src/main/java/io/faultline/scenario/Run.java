@@ -218,7 +218,9 @@ public record Run(Result result, SimulationOutput remains) {
         var scenario = finished.scenario();
         var remains = finished.output();
         var trace = remains.trace();
-        boolean isStorm = remains.failure().isPresent() && trace.size() > MAX_REPEATED_ERROR_TRACE;
+        boolean isTooLargeToRepeat =
+                remains.memory().isPresent()
+                        || remains.failure().isPresent() && trace.size() > MAX_REPEATED_ERROR_TRACE;
         var result =
                 new Result(
                         scenario.name(),
@@ -247,7 +249,7 @@ public record Run(Result result, SimulationOutput remains) {
                                 .map(ClientProgressCheck::degradations)
                                 .orElse(List.of()),
                         new PassingRuns(),
-                        isStorm
+                        isTooLargeToRepeat
                                 ? Optional.empty()
                                 : SystemRuntime.of(planned).details(options.alteration(), trace),
                         remains.failure().map(Conclusion::ofError));

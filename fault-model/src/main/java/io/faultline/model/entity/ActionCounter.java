@@ -26,6 +26,7 @@ final class ActionCounter {
     private final int maxAtOneInstant;
     private final long maxInFlight;
     private int untilSample = SAMPLING_INTERVAL;
+    private Runnable onSample = () -> {};
     private boolean isStorm;
     private int lastItems;
     private int growingMessages;
@@ -40,6 +41,10 @@ final class ActionCounter {
         maxInFlight = MAX_ACTIONS + (long) MAX_ACTIONS_PER_PEER * hosts * hosts;
     }
 
+    void onSample(Runnable check) {
+        onSample = check;
+    }
+
     void count(EntityHost host) {
         int position = host.position();
         long now = host.deployment().now();
@@ -51,11 +56,12 @@ final class ActionCounter {
             untilSample = SAMPLING_INTERVAL;
             noteActivity(host, new Throwable());
             isStorm = host.deployment().simulation().pending() > maxInFlight;
+            onSample.run();
         }
         if (++counts[position] > maxAtOneInstant) {
             refuse(
-                    "%s has sent, scheduled or logged %s times while no time passed, last in %s;"
-                            + " end the loop, or give it a delay",
+                    "%s has sent, scheduled, worked or logged %s times while no time passed, last"
+                            + " in %s; end the loop, or give it a delay",
                     host, maxAtOneInstant);
         } else if (isStorm) {
             refuse(

@@ -109,6 +109,11 @@ public final class Deployment implements RoleRegistry {
         keptTraffic = count;
     }
 
+    /// Sets what runs after every few thousand messages, timers and log lines.
+    public void whileActive(Runnable check) {
+        actions.onSample(check);
+    }
+
     /// Counts the items of the collections in a message.
     void countItems(EntityHost sender, int items) {
         actions.countItems(sender, items);

@@ -198,6 +198,7 @@ final class EventLoop {
 
     /// @param nanos how long it takes without a fault; 0 if that is unknown
     private void block(long nanos, Consumer<Runnable> operation) {
+        deployment.actions().count(host);
         var done = suspension("its processor or disk");
         busyPeriods.begin(deployment.now(), stepName, nanos);
         operation.accept(() -> host.post(() -> done.resume(null)));

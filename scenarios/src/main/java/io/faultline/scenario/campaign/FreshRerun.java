@@ -5,6 +5,7 @@ import java.util.Map;
 
 /// Selects the failing runs of a search that must be confirmed in a fresh JVM, as the printed
 /// replay command would run them: each that could become the lowest seed of its failure signature.
+/// For entities, the first clean seed is confirmed too.
 ///
 /// A failure that reproduces keeps its record unchanged, so the results do not depend on which
 /// additional failures were rerun because of the order in which runs finished.
@@ -21,11 +22,9 @@ final class FreshRerun {
                         <= lowestReproducedSeeds.getOrDefault(record.signature(), Long.MAX_VALUE);
     }
 
-    /// Whether a run that was chosen for a recheck could become the lowest such seed to be
-    /// confirmed.
-    synchronized boolean isFirstOfSample(RunRecord record) {
-        return record.twice()
-                && record.signature().isClean()
+    /// Whether a clean run could become the lowest such seed to be confirmed.
+    synchronized boolean isFirstClean(RunRecord record) {
+        return record.signature().isClean()
                 && record.seed()
                         <= lowestReproducedSeeds.getOrDefault(record.signature(), Long.MAX_VALUE);
     }

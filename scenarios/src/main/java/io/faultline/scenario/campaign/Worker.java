@@ -137,7 +137,7 @@ public final class Worker {
     }
 
     /// A clean seed of a search needs no report, and so no messages in its trace. Any other is run
-    /// again with them.
+    /// again with them, unless it has run out of time or memory.
     private Optional<RunRecord> produceFirstRecord(Task task) {
         if (task.search().isEmpty() || task.guided().isPresent()) {
             return produceRecord(task, runOptions(task), runListener);
@@ -150,6 +150,7 @@ public final class Worker {
                         (first, run) -> {
                             needsReport.set(
                                     !first.signature().isClean()
+                                            && !first.isProvisional()
                                             && OmittedTraffic.in(run.result().trace()).isPresent());
                             if (!needsReport.get()) {
                                 runListener.accept(first, run);
@@ -188,7 +189,7 @@ public final class Worker {
 
     private Optional<RunRecord> confirmInFreshJvm(Task task, Scenario scenario, RunRecord record) {
         boolean isNewFailure = freshRerun.isNeeded(record);
-        if (!isNewFailure && !freshRerun.isFirstOfSample(record)) {
+        if (!isNewFailure && !freshRerun.isFirstClean(record)) {
             return Optional.of(record);
         }
         var options = SimulationRunner.of(scenario).isolatedRerunOptions(runOptions(task));

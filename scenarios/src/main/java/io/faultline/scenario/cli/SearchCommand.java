@@ -375,7 +375,7 @@ final class SearchCommand implements Callable<Integer> {
             if (report.baseline().isEmpty()
                     && !guided
                     && GuidedPlanner.appliesTo(report.plan().scenario())) {
-                progress.printHint("to aim faults at what the programs do, add --guided");
+                progress.printHint("to aim faults at what the system does, add --guided");
             }
             if (report.baseline().isPresent()) {
                 progress.suggestCommand(

@@ -50,6 +50,8 @@ final class Execution {
             system.omitTraffic(world);
         }
         memory = new MemoryWatch(simulation);
+        // The trace may not grow with what entities do.
+        Deployment.of(world).ifPresent(it -> it.whileActive(memory::check));
         hangs = system.watchHangs(world, phases);
         outputLimit =
                 Inspection.isInspectable(scenario)

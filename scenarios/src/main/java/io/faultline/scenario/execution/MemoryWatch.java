@@ -46,7 +46,14 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
 
     @Override
     public void accept(Trace.Entry entry) {
-        if (entry.index() % ENTRIES_PER_CHECK == 0 && isHeapNearlyFull()) {
+        if (entry.index() % ENTRIES_PER_CHECK == 0) {
+            check();
+        }
+    }
+
+    /// Stops the simulation if the heap is nearly full.
+    void check() {
+        if (isHeapNearlyFull()) {
             isOutOfMemory = true;
             simulation.stop();
         }

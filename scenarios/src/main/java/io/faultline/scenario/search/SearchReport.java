@@ -404,9 +404,7 @@ public record SearchReport(
                         + (different == 0
                                 ? Quantity.count(summary.twice(), "run") + " rerun, none diverged"
                                 : Quantity.count(different, "run") + " diverged when rerun")
-                        + (wereFailuresRerun()
-                                ? "; the first failure of each kind was rerun in a fresh JVM"
-                                : ""));
+                        + describeFreshReruns());
         if (!unexercisedFaultKinds().isEmpty()) {
             lines.add("not exercised  " + String.join(", ", unexercisedFaultKinds()));
         }
@@ -502,11 +500,18 @@ public record SearchReport(
         return "    " + (finding.startsWith(name + " ") ? finding : name + ": " + finding);
     }
 
-    /// Whether the first failures were rerun in a fresh JVM. Earlier releases did not do this.
-    private boolean wereFailuresRerun() {
-        return plan.scenario().system().isBlackBox()
-                && !firstFailingSeeds().isEmpty()
-                && VersionStamp.parse(version).versions().size() == 1;
+    /// Earlier releases reran nothing in a fresh JVM.
+    private String describeFreshReruns() {
+        var system = plan.scenario().system();
+        if (!system.hasHosts() || VersionStamp.parse(version).versions().size() != 1) {
+            return "";
+        }
+        if (!firstFailingSeeds().isEmpty()) {
+            return "; the first failure of each kind was rerun in a fresh JVM";
+        }
+        return !system.isBlackBox() && summary.runCount(0) > 0
+                ? "; the first clean seed was rerun in a fresh JVM"
+                : "";
     }
 
     /// One line about the fault kinds that never overlapped some recovery phases.

@@ -227,6 +227,7 @@ class EntityContainmentTest {
         TIMERS,
         OUTPUT,
         STORM,
+        WORK,
         GROWTH,
         WAIT,
         LOOP
@@ -244,6 +245,11 @@ class EntityContainmentTest {
                             case OUTPUT ->
                                     IntStream.iterate(0, it -> it).forEach(_ -> log("retrying"));
                             case STORM -> others(Runaway.class).getFirst().ping();
+                            case WORK -> {
+                                while (uptime().toSeconds() == 0) {
+                                    work(Duration.ZERO);
+                                }
+                            }
                             case GROWTH -> {
                                 if (index() == 0) {
                                     pass(new ArrayList<>());
@@ -279,7 +285,12 @@ class EntityContainmentTest {
 
     @ParameterizedTest
     @Tag("extended")
-    @CsvSource({"TIMERS, while no time passed", "OUTPUT, while no time passed", "STORM, a storm"})
+    @CsvSource({
+        "TIMERS, while no time passed",
+        "OUTPUT, while no time passed",
+        "WORK, while no time passed",
+        "STORM, a storm"
+    })
     void endlessActivityEndsTheRunWithItsLine(Mistake mistake, String message) {
         var run =
                 scenario(Runaway.class, 3)

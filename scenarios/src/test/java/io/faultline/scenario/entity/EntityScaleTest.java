@@ -5,6 +5,7 @@ import static io.faultline.scenario.entity.EntityRuns.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.kernel.entity.Entity;
 import io.faultline.model.entity.NodeEntity;
 import io.faultline.model.fault.CloggedLink;
 import io.faultline.report.verdict.Answer;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -38,8 +40,13 @@ class EntityScaleTest {
         }
     }
 
-    /// Runs the command line with 256 file descriptors and a heap of 1.5 GB.
     private void assertRunHolds(Path scenario) throws Exception {
+        execute(0, "1500m", "run", scenario);
+    }
+
+    /// Runs the command line with 256 file descriptors, and returns its output.
+    private String execute(int exitCode, String heap, String command, Path scenario)
+            throws Exception {
         var process =
                 new ProcessBuilder(
                                 "sh",
@@ -47,19 +54,20 @@ class EntityScaleTest {
                                 "ulimit -n 256 && exec \"$@\"",
                                 "sh",
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xmx1500m",
+                                "-Xmx" + heap,
                                 "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 Main.class.getName(),
-                                "run",
+                                command,
                                 scenario.toString(),
                                 "--out=" + folder.resolve("out"))
                         .redirectErrorStream(true)
                         .start();
         try (var reader = process.inputReader()) {
             var output = reader.readAllAsString();
-            assertThat(process.waitFor()).as(output).isZero();
+            assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
+            return output;
         }
     }
 
@@ -82,6 +90,41 @@ class EntityScaleTest {
         assertThat(hosts.resolve("e400/start-1.stdout")).content().endsWith("hello 0\n");
         assertThat(hosts.resolve("e2/start-1.stdout")).content().hasLineCount(2_000);
         assertThat(hosts.resolve("e1")).doesNotExist();
+    }
+
+    /// Each call causes two more, whose callers fill the heap before they amount to a storm.
+    @Entity
+    static class Multiplier extends NodeEntity {
+        @Override
+        protected void start() {
+            ask();
+        }
+
+        public int ask() {
+            for (var peer : others(Multiplier.class)) {
+                after(Duration.ZERO, peer::ask);
+            }
+            return 0;
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    void callsThatFillTheHeapAreNamedAlthoughTheTraceDoesNotGrow() throws Exception {
+        var scenario =
+                Files.writeString(
+                        folder.resolve("calls.yaml"),
+                        """
+                        apiVersion: faultline/v2
+                        name: calls
+                        entities: { e: { class: %s, replicas: 3 } }
+                        phases: { chaos: 1s }
+                        observe: { messages: false }
+                        """
+                                .formatted(Multiplier.class.getCanonicalName()));
+
+        assertThat(execute(2, "300m", "run", scenario))
+                .contains("out of memory", "in EntityScaleTest.java:");
     }
 
     @ParameterizedTest

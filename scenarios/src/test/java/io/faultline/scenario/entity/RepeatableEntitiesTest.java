@@ -114,7 +114,7 @@ class RepeatableEntitiesTest {
 
     @ParameterizedTest
     @Tag("extended")
-    @ValueSource(strings = {"check --determinism", "search --seeds=1..20"})
+    @ValueSource(strings = {"check --determinism", "search --seeds=1..2"})
     void aRunThatDiffersInAFreshJvmIsReportedWithItsSuspects(String command) throws IOException {
         var outcome = command(Unrepeatable.class.getName(), command.split(" "));
 
