@@ -80,7 +80,7 @@ final class EntityBenchmark {
         addHandwritten(shards, "shards", SHARDS);
     }
 
-    /// Each build runs its own copy.
+    /// Each build runs its own copy, so a row compares builds only if that has not changed.
     private static Path example(String launcher, String name) {
         return Path.of(launcher).resolveSibling(EXAMPLES).resolve(name).resolve(name + ".yaml");
     }
