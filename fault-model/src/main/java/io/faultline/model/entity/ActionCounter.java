@@ -11,8 +11,9 @@ final class ActionCounter {
     /// In addition, each entity may address each other one several times.
     private static final int MAX_ACTIONS_PER_PEER = 20;
 
-    /// Reading the stack costs about as much as twenty messages.
-    private static final int SAMPLING_INTERVAL = 4_096;
+    /// Reading the stack costs about as much as twenty messages. A prime sees each action of a
+    /// cycle.
+    private static final int SAMPLING_INTERVAL = 4_093;
 
     /// An action of Faultline's own, such as the timeout of an RPC, has no line of the user. The
     /// error then waits for this many further actions at most.
@@ -54,7 +55,10 @@ final class ActionCounter {
         }
         if (--untilSample == 0) {
             untilSample = SAMPLING_INTERVAL;
-            noteActivity(host, new Throwable());
+            var stack = new Throwable();
+            if (sampledHost == null || UserException.lineIn(stack.getStackTrace()).isPresent()) {
+                noteActivity(host, stack);
+            }
             isStorm = host.deployment().simulation().pending() > maxInFlight;
             onSample.run();
         }

@@ -41,7 +41,11 @@ class RunJobTest {
         var here = new InProcessRunner().run(scenario(), options);
 
         assertThat(there.trace().entries()).isEqualTo(here.trace().entries());
-        assertThat(there).usingRecursiveComparison().ignoringFields("trace").isEqualTo(here);
+        assertThat(there.drawn()).isNotEmpty().isEqualTo(here.drawn());
+        assertThat(there)
+                .usingRecursiveComparison()
+                .ignoringFields("trace", "draws")
+                .isEqualTo(here);
         assertThat(watched).hasSize(1);
     }
 
