@@ -24,6 +24,7 @@ import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.QuorumJudged;
 import io.faultline.model.observation.Observed.RetryScheduled;
 import io.faultline.report.course.Course;
+import io.faultline.report.course.NegligibleFaults;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.text.Ranks;
@@ -134,8 +135,10 @@ public record QuorumLoss() implements Diagnosis {
             List<PartitionId> crashed)
             implements Certificate {
 
+        /// A negligible fault during the gap changes the count, but is no part of the finding.
         @Override
-        public boolean verify(Trace trace) {
+        public boolean verify(Trace whole) {
+            var trace = NegligibleFaults.hiddenIn(whole);
             int end = back.orElse(trace.size());
             int min = Integer.MAX_VALUE;
             var victims = new Victims(trace, end);
