@@ -58,7 +58,7 @@ plans:
       - { every: 4s, for: 500ms, within: 8s..60s, crash: { nodes: [journal] } }
 
   # The leader is cut off right after a snapshot, and appends an entry that it can never replace.
-    microraft-54:
+  microraft-54:
     seed: 1
     control: { expect.progress: "off" } # Only a leader writes, so the last write of the former one has failed.
     faults: |
