@@ -221,6 +221,9 @@ class InstalledTest {
         assertThat(captureJavaArguments("run", "three-regions", "--set=a=b"))
                 .doesNotContain(firstOnly);
         assertThat(captureJavaArguments("search", "three-regions")).doesNotContain(firstOnly);
+        assertThat(captureJavaArguments("explain", "three-regions")).contains(firstOnly);
+        assertThat(captureJavaArguments("explain")).doesNotContain(firstOnly);
+        assertThat(captureJavaArguments("explain", folder.toString())).doesNotContain(firstOnly);
     }
 
     @Test
