@@ -61,7 +61,7 @@ record Headline(Result result, List<ThreadFailure> failures) {
         var what =
                 named.map(it -> List.of(describe(it)))
                         .or(() -> reason.map(it -> List.of(describe(it), summarize(it))))
-                        .or(() -> uncheckedHarm().map(List::of));
+                        .or(this::uncheckedHarm);
         var unresolved =
                 grave.stream()
                         .filter(it -> !named.map(Finding::label).equals(Optional.of(it.label())))
@@ -146,17 +146,23 @@ record Headline(Result result, List<ThreadFailure> failures) {
                 : describe(reason.withFinding(reason.summary()));
     }
 
-    /// What went wrong in a run whose checks held.
-    private Optional<String> uncheckedHarm() {
-        return harmToData(result).or(() -> uncaught(failures)).or(() -> unplannedExit(result));
-    }
-
-    private static Optional<String> harmToData(Result result) {
+    /// What went wrong in a run whose checks held; the longest wording comes first.
+    private Optional<List<String>> uncheckedHarm() {
         return result.found().stream()
                 .filter(found -> found.harm() == Severity.DATA)
                 .findFirst()
-                .map(found ->
-                        "data lost or incorrect (%s at %s)".formatted(found.name(), found.from()));
+                .map(Headline::describeHarmToData)
+                .or(() -> uncaught(failures).or(() -> unplannedExit(result)).map(List::of));
+    }
+
+    private static List<String> describeHarmToData(UnexpectedFinding found) {
+        if (found.check().filter(it -> it.kind() == CheckKind.EFFECT).isEmpty()) {
+            return List.of(
+                    "data lost or incorrect (%s at %s)".formatted(found.name(), found.from()));
+        }
+        var what = "the checks held, but effects differed";
+        var remedy = "; to fail on that, expect " + found.yamlToForbid().orElseThrow();
+        return List.of(what + " (" + found.name() + ")" + remedy, what + remedy);
     }
 
     private static Optional<String> uncaught(List<ThreadFailure> failures) {

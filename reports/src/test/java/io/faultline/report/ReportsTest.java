@@ -118,6 +118,18 @@ class ReportsTest {
                 .startsWith("HELD  calm\n");
     }
 
+    @Test
+    void summaryOfSuccessSaysHowToFailOnEffectsThatDiffer() throws IOException {
+        var at = TraceBuilder.time(1_000);
+        var check = Optional.of(CheckKind.EFFECT.idWithKey("missing audit"));
+        var found = new UnexpectedFinding("missing audit", Severity.DATA, at, at, "", check, "", 0);
+
+        assertThat(summary(with(held(), found), false))
+                .startsWith(
+                        "HELD  calm: the checks held, but effects differed (missing audit); to fail"
+                                + " on that, expect always: [same-effects]\n");
+    }
+
     private static UnexpectedFinding found(String promise, Severity harm) {
         var at = TraceBuilder.time(1_000);
         return new UnexpectedFinding(promise, harm, at, at, "so it is", Optional.empty(), "", 0);
