@@ -33,6 +33,9 @@ import java.util.stream.Stream;
 final class EffectReader {
     private static final int FIRST_ERROR_STATUS = 400;
 
+    /// A client of SMTP may send these when it starts. They carry no mail (RFC 5321, 4.1.1).
+    private static final Set<String> SMTP_GREETINGS = Set.of("EHLO", "HELO", "NOOP");
+
     private final World world;
     private final EffectSettings settings;
 
@@ -102,6 +105,9 @@ final class EffectReader {
     void onExchange(Exchange exchange) {
         if (tests.contains(exchange.to()) && exchange.is(BrokerMessage.Role.DELIVERY)) {
             return; // A test stores nothing.
+        }
+        if (SMTP_GREETINGS.contains(exchange.call().name()) && !exchange.isSql()) {
+            return;
         }
         callees.onAnyExchange(exchange);
         if (tests.contains(exchange.from())) {

@@ -145,6 +145,19 @@ class ComparedStoresTest {
     }
 
     @Tag("extended")
+    @ParameterizedTest
+    @CsvSource({"NOOP, HELD", "MAIL FROM:<id>, INCONCLUSIVE"})
+    void aGreetingOfSmtpIsNoWrite(String command, Answer answer) {
+        var programs =
+                program("shop", SHOP, "", SEND_MAIL, "smtp:25 " + command)
+                        + program("mail", MAIL, "", "409", "{}")
+                        + program("smtp", ARCHIVE, "", "25");
+        var check = judgement(run(programs, "", "POST /send"), "same-effects");
+
+        assertThat(check.answer()).as(check.finding()).isEqualTo(answer);
+    }
+
+    @Tag("extended")
     @Test
     void aStubThatGetsATokenOnceIsStillCompared() {
         var programs =
