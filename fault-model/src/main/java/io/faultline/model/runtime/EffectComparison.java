@@ -265,6 +265,7 @@ public class EffectComparison {
                                 after(POLL_NANOS, () -> read(since, then));
                             } else {
                                 reader.error().ifPresent(this::giveUp);
+                                reader.unreadKeys().forEach(baselines::ignore);
                                 then.run();
                             }
                         }));

@@ -218,6 +218,16 @@ final class EffectReader {
         return caches;
     }
 
+    /// The keys of Redis that are no longer read. A fault may cause the first trimming, after which
+    /// their rows would seem to be missing.
+    List<String> unreadKeys() {
+        return skipped.stream()
+                .filter(it -> it.unreadHost().isPresent())
+                .map(Skipped::name)
+                .filter(it -> it.startsWith(UncomparedCalls.REDIS_PREFIX))
+                .toList();
+    }
+
     /// Why the latest read was incomplete.
     Optional<String> error() {
         return error;

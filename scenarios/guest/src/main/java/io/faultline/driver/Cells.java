@@ -8,9 +8,11 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
 final class Cells {
     private static final int MAX_VALUE_LENGTH = 60;
 
-    /// Of a longer array, only the length shows that it has changed further back.
+    /// The further elements of an array share one cell, such as `cart.20-24`.
     private static final int MAX_ELEMENTS = 20;
 
     /// A hexadecimal id such as `12e4567` also parses as a number.
@@ -37,6 +39,14 @@ final class Cells {
 
     /// A larger one is in milliseconds or a smaller unit.
     private static final BigDecimal MAX_UNIX_TIME = MIN_UNIX_TIME.movePointRight(3);
+
+    /// PostgreSQL writes an offset without its minutes if they are zero.
+    private static final DateTimeFormatter TIME_OF_DAY =
+            new DateTimeFormatterBuilder()
+                    .append(DateTimeFormatter.ISO_LOCAL_TIME)
+                    .optionalStart()
+                    .appendOffset("+HH:mm", "Z")
+                    .toFormatter(Locale.ROOT);
 
     private static final int DATE_LENGTH = "2026-01-31".length();
     private static final Pattern WORD_BOUNDARY =
@@ -85,9 +95,19 @@ final class Cells {
         }
     }
 
-    /// @param value such as `2026-01-31 12:00:00+01`, or one that has no date, such as `infinity`
+    /// @param value such as `2026-01-31 12:00:00+01`, `12:00:00`, or one that has no number, such
+    ///   as `infinity`
     void addTime(String column, String value) {
-        put(column, ColumnType.TIME, secondsOf(value).orElse(""));
+        put(column, ColumnType.TIME, secondsOf(value).or(() -> secondsOfDay(value)).orElse(""));
+    }
+
+    private static Optional<String> secondsOfDay(String text) {
+        try {
+            long nanos = LocalTime.parse(text, TIME_OF_DAY).toNanoOfDay();
+            return Optional.of(BigDecimal.valueOf(nanos).movePointLeft(9).toPlainString());
+        } catch (DateTimeException _) {
+            return Optional.empty();
+        }
     }
 
     /// PostgreSQL writes `money` in the format of a locale, such as `-$1,200.50` or `(1.200,50 €)`.
@@ -148,6 +168,11 @@ final class Cells {
                 var singular = wordsOf(name).contains("ids") ? "id" : name;
                 for (int i = 0; i < Math.min(elements.size(), MAX_ELEMENTS); i++) {
                     addJson(path + "." + i, singular, elements.get(i));
+                }
+                if (elements.size() > MAX_ELEMENTS) {
+                    var rest = elements.subList(MAX_ELEMENTS, elements.size());
+                    var range = MAX_ELEMENTS + "-" + (elements.size() - 1);
+                    put(path + "." + range, ColumnType.TEXT, rest.toString());
                 }
             }
             default -> {

@@ -81,6 +81,12 @@ final class IdCounters {
         return value.subtract(counter.unused);
     }
 
+    /// Whether its gaps are ignored. A total that happens to name new keys looks the same.
+    boolean handsOutIds(List<String> key) {
+        var counter = counters.get(key);
+        return counter != null && !counter.isRefuted && counter.matches >= MIN_MATCHES;
+    }
+
     private void learn(Counter counter, BigInteger value) {
         Optional<String> table =
                 newNumbers.keySet().stream()

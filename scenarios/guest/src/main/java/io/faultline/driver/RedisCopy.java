@@ -1,5 +1,6 @@
 package io.faultline.driver;
 
+import io.faultline.driver.RedisPipeline.Reply;
 import io.faultline.jdk.GuestReport.TablesRead.Skipped;
 import io.faultline.jdk.TableRow;
 
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +34,9 @@ final class RedisCopy implements StoreCopy {
 
     private static final int DEFAULT_DATABASES = 16;
     private static final String VALUE = "value";
+
+    /// Decoding puts it in the place of bytes that are no UTF-8.
+    private static final int REPLACEMENT_CHARACTER = 0xFFFD;
 
     /// The replies of `PTTL`.
     private static final String NO_EXPIRY = "-1";
@@ -88,6 +93,14 @@ final class RedisCopy implements StoreCopy {
 
     private static String textOf(String bytes) {
         return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    }
+
+    /// Binary data is written in hexadecimal, because different bytes would give the same text.
+    private static String valueOf(String bytes) {
+        var text = textOf(bytes);
+        return text.indexOf(REPLACEMENT_CHARACTER) < 0
+                ? text
+                : "0x" + HexFormat.of().formatHex(bytes.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     String host() {
@@ -154,13 +167,14 @@ final class RedisCopy implements StoreCopy {
                 trimmedTypes.add("zset");
             }
         }
-        var contents = new LinkedHashMap<Key, List<String>>();
+        var contents = new LinkedHashMap<Key, Reply>();
         for (var database : databasesIn(info, isFullServer)) {
             connection.send("SELECT", database).orThrow();
             var keys = withoutExempt(listKeys(database), isFullServer);
             var replies = connection.send(keys.stream().map(RedisCopy::commandToRead).toList());
             for (int i = 0; i < keys.size(); i++) {
-                contents.put(keys.get(i), replies.get(i).orThrow());
+                replies.get(i).orThrow();
+                contents.put(keys.get(i), replies.get(i));
             }
         }
         idCounters.beginRead(namesIn(contents));
@@ -171,9 +185,10 @@ final class RedisCopy implements StoreCopy {
         version = current;
     }
 
-    private static List<IdCounters.Name> namesIn(Map<Key, List<String>> contents) {
+    private static List<IdCounters.Name> namesIn(Map<Key, Reply> contents) {
         var names = new ArrayList<IdCounters.Name>();
-        contents.forEach((key, reply) -> {
+        contents.forEach((key, content) -> {
+            var reply = content.strings();
             var table = key.table();
             names.add(new IdCounters.Name(table, List.of(key.database), key.bytes));
             for (int i = 0; "hash".equals(key.type) && i < reply.size(); i += 2) {
@@ -297,8 +312,8 @@ final class RedisCopy implements StoreCopy {
         };
     }
 
-    private List<TableRow> rowsOf(Key key, List<String> reply) {
-        var strings = reply.stream().map(RedisCopy::textOf).toList();
+    private List<TableRow> rowsOf(Key key, Reply reply) {
+        var strings = reply.strings().stream().map(RedisCopy::valueOf).toList();
         var rows = new ArrayList<TableRow>();
         switch (key.type) {
             case "string" -> strings.forEach(it -> addString(key, it, rows));
@@ -311,12 +326,24 @@ final class RedisCopy implements StoreCopy {
             }
             case "stream" -> {
                 streamTables.add(key.table());
-                strings.forEach(id -> rows.add(row(key, id, "id", id)));
+                reply.elements().forEach(it -> rows.add(rowOfEntry(key, it)));
             }
             // A member or an element is only ever added or removed.
             default -> strings.forEach(it -> rows.add(row(key, it, VALUE, it)));
         }
         return rows;
+    }
+
+    /// An entry of a stream is its id, followed by an array of fields and values.
+    private static TableRow rowOfEntry(Key key, Reply entry) {
+        var fields = entry.elements().getLast().strings().stream().map(RedisCopy::valueOf).toList();
+        var cells = new Cells();
+        for (int i = 0; i + 1 < fields.size(); i += 2) {
+            var column = RedisKeys.withoutId(fields.get(i));
+            cells.addUntyped(column, column, fields.get(i + 1));
+        }
+        var id = entry.strings().getFirst();
+        return new TableRow(key.table(), List.of(key.database, key.bytes, id), cells.byColumn());
     }
 
     private void addString(Key key, String value, List<TableRow> rows) {
@@ -327,9 +354,11 @@ final class RedisCopy implements StoreCopy {
             skip(key, "they hand out ids");
             return;
         } else if (number.get().scale() == 0) {
-            var count =
-                    idCounters.withoutUnusedIds(
-                            List.of(key.database, key.bytes), number.get().toBigInteger());
+            var counter = List.of(key.database, key.bytes);
+            var count = idCounters.withoutUnusedIds(counter, number.get().toBigInteger());
+            if (idCounters.handsOutIds(counter)) {
+                skip(key, "their values name new keys, so their gaps count as unused ids");
+            }
             if (!count.equals(number.get().toBigInteger())) {
                 rows.add(row(key, "", VALUE, count.toString()));
                 return;

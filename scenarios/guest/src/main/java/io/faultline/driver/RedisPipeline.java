@@ -17,12 +17,16 @@ import java.util.List;
 /// A connection that sends batches of commands in RESP 2. It spares a scenario without a declared
 /// client the download of a client library. Its strings have one character for each byte.
 final class RedisPipeline implements Closeable {
+    /// A server that blocks on its replies stops reading, so a batch must fit into the buffers.
+    private static final int MAX_BATCH = 500;
+
     private final Socket socket = new Socket();
     private final InputStream in;
     private final OutputStream out;
 
     /// @param strings its string, number or message; for an array, the first of each element
-    record Reply(List<String> strings, boolean isError) {
+    /// @param elements those of an array
+    record Reply(List<String> strings, List<Reply> elements, boolean isError) {
         List<String> orThrow() throws IOException {
             if (isError) {
                 throw new IOException(String.join(" ", strings));
@@ -49,17 +53,20 @@ final class RedisPipeline implements Closeable {
     }
 
     List<Reply> send(List<List<String>> commands) throws IOException {
-        for (var command : commands) {
-            writeLine("*" + command.size());
-            for (var word : command) {
-                writeLine("$" + word.length());
-                writeLine(word);
-            }
-        }
-        out.flush();
         var replies = new ArrayList<Reply>();
         while (replies.size() < commands.size()) {
-            replies.add(readReply());
+            int end = Math.min(commands.size(), replies.size() + MAX_BATCH);
+            for (var command : commands.subList(replies.size(), end)) {
+                writeLine("*" + command.size());
+                for (var word : command) {
+                    writeLine("$" + word.length());
+                    writeLine(word);
+                }
+            }
+            out.flush();
+            while (replies.size() < end) {
+                replies.add(readReply());
+            }
         }
         return replies;
     }
@@ -72,11 +79,13 @@ final class RedisPipeline implements Closeable {
         int type = in.read();
         var line = readLine();
         var strings = new ArrayList<String>();
+        var elements = new ArrayList<Reply>();
         switch (type) {
             case '+', '-', ':' -> strings.add(line);
             case '*' -> {
                 for (int left = Integer.parseInt(line); left > 0; left--) {
-                    readReply().strings.stream().findFirst().ifPresent(strings::add);
+                    elements.add(readReply());
+                    elements.getLast().strings.stream().findFirst().ifPresent(strings::add);
                 }
             }
             case '$' -> {
@@ -88,7 +97,7 @@ final class RedisPipeline implements Closeable {
             }
             default -> throw new IOException("its reply is not in the protocol of Redis");
         }
-        return new Reply(strings, type == '-');
+        return new Reply(strings, elements, type == '-');
     }
 
     private String readLine() throws IOException {

@@ -2,6 +2,7 @@ package io.faultline.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,6 +44,21 @@ class CellsTest {
         cells.addText("body", json);
 
         assertThat(describe(column)).isEqualTo(cell);
+    }
+
+    @Test
+    void theEndOfALongArrayHasACellToo() {
+        cells.addText("cart", "[" + "1, ".repeat(21) + "2]");
+
+        assertThat(describe("cart.20-21")).isEqualTo("TEXT [1, 2]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"01:00:00, 3600.000000000", "00:00:01.5+01, 1.500000000", "infinity, ''"})
+    void aTimeOfDayCountsInSeconds(String time, String seconds) {
+        cells.addTime("opens", time);
+
+        assertThat(describe("opens")).isEqualTo("TIME " + seconds);
     }
 
     @ParameterizedTest

@@ -18,15 +18,15 @@ class IdCountersTest {
             delimiter = '|',
             textBlock =
                     """
-                    a skipped id            | 0 1=bill:1 2=bill:2 4=bill:4 5=bill:5 | 0 1 2 3 4
-                    an id with zeros        | 7 8=B-008 9=B-009 11=B-011            | 7 8 9 10
-                    a failed request        | 0 1=bill:1 2=bill:2 3 4=bill:4        | 0 1 2 2 3
-                    a total beside the ids  | 0 1=bill:1 2=bill:2 4=bill:3          | 0 1 2 4
-                    a single match          | 0 1=user:1 2 4                        | 0 1 2 4
-                    matches of several sorts | 0 1=user:1 2=bill:2 4=bill:4         | 0 1 2 4
-                    a falling stock         | 9 8=seat:8 7=seat:7 5=seat:5          | 9 8 7 5
+                    a skipped id            | 0 1=bill:1 2=bill:2 4=bill:4 5=bill:5 | 0 1 2 3 4 | true
+                    an id with zeros        | 7 8=B-008 9=B-009 11=B-011            | 7 8 9 10 | true
+                    a failed request        | 0 1=bill:1 2=bill:2 3 4=bill:4        | 0 1 2 2 3 | true
+                    a total beside the ids  | 0 1=bill:1 2=bill:2 4=bill:3          | 0 1 2 4 | true
+                    a single match          | 0 1=user:1 2 4                        | 0 1 2 4 | false
+                    matches of several sorts | 0 1=user:1 2=bill:2 4=bill:4         | 0 1 2 4 | false
+                    a falling stock         | 9 8=seat:8 7=seat:7 5=seat:5          | 9 8 7 5 | false
                     """)
-    void onlyUsedIdsAreCounted(String title, String reads, String expected) {
+    void onlyUsedIdsAreCounted(String title, String reads, String expected, boolean isNamed) {
         var counters = new IdCounters();
         var names = new ArrayList<IdCounters.Name>();
         var counts = new ArrayList<String>();
@@ -42,5 +42,6 @@ class IdCountersTest {
         }
 
         assertThat(String.join(" ", counts)).as(title).isEqualTo(expected);
+        assertThat(counters.handsOutIds(List.of("n"))).as(title).isEqualTo(isNamed);
     }
 }

@@ -4,6 +4,7 @@ import static io.faultline.scenario.InlineRuns.judgement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.effect.EffectReport;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
@@ -251,6 +252,30 @@ class ComparedStoresTest {
 
         assertThat(failedChecks(result)).containsExactly("same-effects");
         assertThat(judgement(result, "same-effects").finding()).contains("uncompared Redis recent");
+    }
+
+    @Tag("slow")
+    @Tag("servers")
+    @Test
+    void theFieldsOfAStreamAndTheBytesOfAValueAreRead() {
+        ServerScenarios.assumeServerAvailable(ServiceKind.REDIS);
+        var shop =
+                program(
+                        "shop",
+                        SHOP,
+                        "",
+                        "store:6379 XADD ledger * token t<id>",
+                        "store:6379 BITFIELD seats SET u1 0 1 INCRBY u7 1 1");
+        var result = run(shop + "store: { service: redis }", "", "XADD");
+
+        assertThat(failedChecks(result)).containsExactly("same-effects (repeated Redis ledger)");
+        assertThat(
+                        EffectReport.in(result.trace())
+                                .orElseThrow()
+                                .flows()
+                                .getFirst()
+                                .varyingColumns())
+                .containsExactlyInAnyOrder("Redis ledger.token", "Redis seats.value");
     }
 
     @Tag("slow")
