@@ -123,6 +123,7 @@ class ComparedStoresTest {
     @CsvSource({
         "/data/orders.txt, '', INCONCLUSIVE",
         "/tmp/shop.db, '', INCONCLUSIVE",
+        "map:/data/orders.bin, '', INCONCLUSIVE",
         "/data/orders.txt, uncompared files of shop, HELD"
     })
     void theFilesOfAServiceAreAStoreThatIsNotRead(String file, String tolerated, Answer answer) {
@@ -130,12 +131,12 @@ class ComparedStoresTest {
                 judgement(run(shopThatAppendsTo(file), tolerated, "POST /send"), "same-effects");
 
         assertThat(check.answer()).as(check.finding()).isEqualTo(answer);
-        assertThat(check.finding()).contains("files of shop", file);
+        assertThat(check.finding()).contains("files of shop", file.replace("map:", ""));
     }
 
     @Tag("extended")
     @ParameterizedTest
-    @CsvSource({"/data/shop.log.1", "/tmp/upload"})
+    @CsvSource({"/data/shop.log.1", "/tmp/upload", "map:/tmp/buffer"})
     void logsAndTemporaryFilesAreNoStore(String file) {
         assertThat(failedChecks(run(shopThatAppendsTo(file), "", "POST /send"))).isEmpty();
     }

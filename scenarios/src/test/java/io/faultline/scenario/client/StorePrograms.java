@@ -3,10 +3,13 @@ package io.faultline.scenario.client;
 import com.sun.net.httpserver.HttpServer;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,8 +86,10 @@ final class StorePrograms {
 
     /// For each order, it takes the steps in its arguments, each in at most two attempts, and then
     /// reports success. A step is `HOST:PORT COMMAND` of Redis, `JDBC-URL STATEMENT`, `HOST PATH`
-    /// of HTTP, `/FILE LINE`, or `nats://HOST SUBJECT`.
+    /// of HTTP, `/FILE LINE`, `map:/FILE LINE`, or `nats://HOST SUBJECT`.
     static final class Shop {
+        private static ByteBuffer mapping;
+
         private Shop() {}
 
         public static void main(String... steps) throws IOException {
@@ -127,6 +132,8 @@ final class StorePrograms {
                     Files.createDirectories(file.getParent());
                     Files.writeString(
                             file, request, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                } else if (address.startsWith("map:")) {
+                    storeInMapping(Path.of(address.substring("map:".length())), request);
                 } else if (address.startsWith("nats:")) {
                     try (var socket = new Socket(URI.create(address).getHost(), NATS_PORT)) {
                         write(socket, "CONNECT {}\r\nPUB " + request + " 0\r\n\r\n");
@@ -140,6 +147,17 @@ final class StorePrograms {
             } catch (IOException | SQLException _) {
                 return false;
             }
+        }
+
+        /// Only the first order makes a file call.
+        private static void storeInMapping(Path file, String line) throws IOException {
+            if (mapping == null) {
+                Files.createDirectories(file.getParent());
+                try (var opened = new RandomAccessFile(file.toFile(), "rw")) {
+                    mapping = opened.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 4096);
+                }
+            }
+            mapping.put(0, line.getBytes(StandardCharsets.UTF_8));
         }
 
         private static boolean sendCommand(String[] address, String... words) throws IOException {

@@ -24,6 +24,11 @@ record FileCallObserver(
         disks.fileListener().ifPresent(it -> it.onWrite(host, names.apply(path)));
     }
 
+    /// @param name the program's name for a mapped file
+    void onStores(String name) {
+        disks.fileListener().ifPresent(it -> it.onStores(host, name));
+    }
+
     /// @param from null for a new entry
     /// @param to null for a deleted one
     void recordEntryChange(String from, String to) {

@@ -33,6 +33,9 @@ public final class HostDisks {
     public interface FileListener {
         void onWrite(NodeId host, String file);
 
+        /// Stores to a mapping make no call. They are found by a sync, or by the next writeback.
+        void onStores(NodeId host, String file);
+
         /// @param to empty if it was deleted
         void onMove(NodeId host, String from, Optional<String> to);
     }

@@ -3,6 +3,7 @@ package io.faultline.model.runtime.disk;
 import java.util.Arrays;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 /// A memory-mapped part of a file on the simulated disk. Stores to memory make no system call, so
@@ -19,12 +20,15 @@ final class MappedRegion {
     private final RealFile file;
     private final long fileOffset;
     private final long length;
+    private final Runnable onStores;
 
     /// Whole pages by number; those that hold only zeros may be missing.
     private final NavigableMap<Long, byte[]> shadowPages = new TreeMap<>();
 
     /// @param fileOffset a multiple of the page size
-    MappedRegion(RealFile file, long fileOffset, long length) {
+    /// @param onStores runs after each search that has found dirty pages
+    MappedRegion(RealFile file, long fileOffset, long length, Runnable onStores) {
+        this.onStores = onStores;
         this.file = file;
         this.fileOffset = fileOffset;
         this.length = length;
@@ -78,6 +82,7 @@ final class MappedRegion {
     ///
     /// @param found receives the offset and the former content of each
     void findDirtyPages(long first, long end, BiConsumer<Long, byte[]> found) {
+        var isDirty = new AtomicBoolean();
         visitPages(
                 Math.max(first, fileOffset),
                 Math.min(end, fileOffset + length),
@@ -85,8 +90,12 @@ final class MappedRegion {
                     var before = shadowPages.getOrDefault(page, ZEROS);
                     if (!Arrays.equals(now, 0, now.length, before, 0, now.length)) {
                         found.accept(page * PAGE_SIZE, Arrays.copyOf(before, now.length));
+                        isDirty.set(true);
                     }
                 });
+        if (isDirty.get()) {
+            onStores.run();
+        }
     }
 
     /// Visits the pages in a range, skipping holes that have no shadow copy.

@@ -480,9 +480,9 @@ public final class ProgramDisk implements Disk {
         public void registerMapping(Inode file, String path, long from, long length, long address) {
             var history = unsyncedWrites(file, path);
             if (history != null) {
-                var mapping = history.map(path, from, length);
-                mappingsByAddress.put(
-                        address, new Mapped(history, mapping, visiblePath(path), this));
+                var name = visiblePath(path);
+                var mapping = history.map(path, from, length, () -> callObserver.onStores(name));
+                mappingsByAddress.put(address, new Mapped(history, mapping, name, this));
                 writeback.scheduleMappedWriteback();
             }
         }

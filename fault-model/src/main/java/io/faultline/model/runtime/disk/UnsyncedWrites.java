@@ -344,9 +344,9 @@ final class UnsyncedWrites {
     }
 
     /// @param path by which it can be opened now
-    MappedRegion map(String path, long from, long length) {
+    MappedRegion map(String path, long from, long length, Runnable onStores) {
         file.enableHoleSkipping(path);
-        mappings.add(new MappedRegion(file, from, length));
+        mappings.add(new MappedRegion(file, from, length, onStores));
         return mappings.getLast();
     }
 
