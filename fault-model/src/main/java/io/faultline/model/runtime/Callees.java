@@ -151,7 +151,7 @@ final class Callees {
         }
     }
 
-    private static boolean isForBroker(Exchange exchange) {
+    static boolean isForBroker(Exchange exchange) {
         return exchange.call().message().isPresent()
                 || BROKER_PORTS.contains(exchange.port())
                         && exchange.call().httpMethod().isEmpty()

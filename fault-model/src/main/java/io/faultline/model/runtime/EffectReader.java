@@ -115,9 +115,7 @@ final class EffectReader {
             return;
         }
         callees.onExchange(exchange);
-        if (phase != Phase.IDLE) {
-            uncompared.onCallOfService(exchange);
-        }
+        uncompared.onCallOfService(exchange);
         if (exchange.call().access() != Access.READ) {
             lastWriteAt = Kronos.currentTime();
         }
@@ -201,7 +199,11 @@ final class EffectReader {
         messages.clear();
         takeUnansweredWrites();
         callees.onStepEnded();
-        uncompared.onStepEnded(phase == Phase.LEARNING);
+        if (phase == Phase.IDLE) {
+            uncompared.onIdlePeriodEnded(taken);
+        } else {
+            uncompared.onStepEnded(taken, phase == Phase.LEARNING);
+        }
         return taken;
     }
 
@@ -252,10 +254,14 @@ final class EffectReader {
                 all.add(new Omission(name, "it gets no response", Optional.of(callee)));
             }
         });
-        files.omissions(callees::getsWrites).stream()
-                .filter(it -> !callees.isBackingService(it.blindTo().orElseThrow()))
-                .forEach(all::add);
+        all.addAll(omissionsOfFiles());
         return all.stream().distinct().toList();
+    }
+
+    private List<Omission> omissionsOfFiles() {
+        return files.omissions(callees::getsWrites).stream()
+                .filter(it -> !callees.isBackingService(it.blindTo().orElseThrow()))
+                .toList();
     }
 
     List<EffectReport.CallKind> uncomparedCalls(List<EffectReport.Flow> flows) {
@@ -268,7 +274,9 @@ final class EffectReader {
             leftOut.addAll(flow.varyingTargets());
             leftOut.addAll(flow.targetsWithVaryingData());
         }
-        return uncompared.find(new UncomparedCalls.Targets(compared, leftOut));
+        var unread = new TreeSet<String>();
+        omissionsOfFiles().forEach(it -> unread.add(it.blindTo().orElseThrow()));
+        return uncompared.find(new UncomparedCalls.Targets(compared, leftOut, unread));
     }
 
     /// Whether a service has made a call that may have changed something.

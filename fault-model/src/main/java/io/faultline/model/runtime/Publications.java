@@ -61,7 +61,7 @@ final class Publications {
     }
 
     /// The name of a message without its verb.
-    private static String destinationOf(Exchange message) {
+    static String destinationOf(Exchange message) {
         var name = message.call().name();
         return name.substring(name.indexOf(' ') + 1);
     }

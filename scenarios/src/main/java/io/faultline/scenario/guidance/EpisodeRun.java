@@ -148,10 +148,7 @@ public final class EpisodeRun {
         if (settings.isRequired()) {
             return Outcome.UNDECIDED;
         }
-        // With an obstacle, the scenario relies on its checks alone.
-        return effects.filter(it -> it.obstacle().isEmpty()).isPresent()
-                ? Outcome.UNCOMPARED
-                : Outcome.HELD;
+        return settings.isWanted() ? Outcome.UNCOMPARED : Outcome.HELD;
     }
 
     /// @param tolerated the labels of the differences that do not count

@@ -36,6 +36,7 @@ class UncomparedCellsTest {
                             ServiceKind.POSTGRES.jdbcDriverCoordinates().orElseThrow());
 
     @TempDir private Path directory;
+    private String thresholds = "";
 
     /// Loses the request of each call in one run, which must be clean.
     ///
@@ -61,11 +62,13 @@ class UncomparedCellsTest {
                         phases: { chaos: 5s, quiet: 2s, verify: 1s }
                         swarm: { faults: 1, kinds: [lost-request] }
                         expect: { %s }
+                        thresholds: { %s }
                         """
                                 .formatted(
                                         shop + program("mail", STUB, "", "never") + programs,
                                         ShopPrograms.nameInScenario(OrderPrograms.Buyer.class),
-                                        expect));
+                                        expect,
+                                        thresholds));
         var out = directory.resolve("out");
         var search =
                 Cli.run(
@@ -93,6 +96,16 @@ class UncomparedCellsTest {
         assertThat(search(programs, "tolerates: [missing POST auth/token]", "sms /text"))
                 .containsEntry("POST /send", Status.HELD)
                 .containsEntry("POST /text", Status.UNCOMPARED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', UNCOMPARED", "same-effects, HELD"})
+    void noCellHoldsIfTheComparisonCannotRunUnlessItIsTurnedOff(String tolerated, Status status)
+            throws IOException {
+        thresholds = "error.rate: [<100%]";
+
+        assertThat(search("", "tolerates: [" + tolerated + "]"))
+                .containsEntry("POST /send", status);
     }
 
     @ParameterizedTest
@@ -144,5 +157,30 @@ class UncomparedCellsTest {
                                 url + "insert into fees (amount) values (random())"))
                 .containsEntry("INSERT INTO orders", Status.HELD)
                 .containsEntry("INSERT INTO fees", Status.UNCOMPARED);
+    }
+
+    @Tag("slow")
+    @Tag("servers")
+    @Test
+    void soIsAStatementWhoseTriggerWritesSuchAColumn() throws IOException {
+        ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
+        Files.writeString(
+                directory.resolve("schema.sql"),
+                """
+                create table orders (item text);
+                create table fees (amount numeric);
+                create function charge() returns trigger language plpgsql as
+                  'begin insert into fees values (random()); return null; end';
+                create trigger charge after insert on orders execute function charge();
+                """);
+
+        assertThat(
+                        search(
+                                "db: { service: postgres, server: { init: schema.sql } }",
+                                "always: [same-effects]",
+                                "jdbc:postgresql://db/shop?user=shop insert into orders values"
+                                        + " (1)"))
+                .containsEntry("POST /send", Status.HELD)
+                .containsEntry("INSERT INTO orders", Status.UNCOMPARED);
     }
 }

@@ -1,0 +1,212 @@
+package io.faultline.model.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.effect.Change;
+import io.faultline.model.effect.EffectReport.CallKind;
+import io.faultline.model.effect.EffectSettings;
+import io.faultline.model.history.BrokerMessage;
+import io.faultline.model.history.BrokerMessage.Role;
+import io.faultline.model.observation.CallObserved.Access;
+import io.faultline.model.runtime.net.CallLog.Exchange;
+import io.faultline.model.runtime.wire.CallReader.Call;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// A call is uncompared if it makes or causes a write that was left out. Here, the table `orders`
+/// is compared, and `fees` is not.
+class UncomparedCallsTest {
+    private static final String ORDER = "INSERT INTO orders";
+    private static final String FEE = "INSERT INTO fees";
+
+    private final EffectSettings settings =
+            new EffectSettings(
+                    List.of(new NodeId("db")),
+                    List.of(),
+                    UnaryOperator.identity(),
+                    Duration.ofSeconds(20),
+                    (_, _) -> false);
+    private final Callees callees = new Callees(settings);
+    private final UncomparedCalls calls = new UncomparedCalls(settings, callees);
+
+    @BeforeEach
+    void beginLearning() {
+        callees.beginLearning();
+    }
+
+    private void send(String from, String to, Call call) {
+        var exchange =
+                new Exchange(
+                        new NodeId(from),
+                        new NodeId(to),
+                        1,
+                        call,
+                        "db".equals(to),
+                        false,
+                        Optional.empty(),
+                        false);
+        callees.onAnyExchange(exchange);
+        if ("test".equals(from)) {
+            calls.onCallOfTest(exchange);
+        } else {
+            callees.onExchange(exchange);
+            calls.onCallOfService(exchange);
+        }
+    }
+
+    private void post(String from, String to, String path) {
+        send(from, to, new Call("POST " + path, Access.WRITE, Optional.of("POST")));
+    }
+
+    private void write(String from, String sql) {
+        send(
+                from,
+                "db",
+                new Call(sql, Access.WRITE, Optional.empty(), Optional.empty(), List.of(sql)));
+    }
+
+    private void query(String from, String sql) {
+        send(from, "db", new Call(sql, Access.READ, Optional.empty()));
+    }
+
+    private void message(String from, String to, Role role, String name) {
+        var access = role == Role.DELIVERY ? Access.READ : Access.WRITE;
+        var message = Optional.of(new BrokerMessage(role, false));
+        send(from, to, new Call(name, access, Optional.empty(), message));
+    }
+
+    private static List<Change> insertsInto(String... tables) {
+        return Stream.of(tables)
+                .map(it ->
+                        new Change(
+                                new Change.Subject(it, Change.Operation.INSERT), new TreeMap<>()))
+                .toList();
+    }
+
+    private void endStep(String... changed) {
+        callees.onStepEnded();
+        calls.onStepEnded(insertsInto(changed), true);
+    }
+
+    private List<String> uncompared(String... unreadServices) {
+        var targets =
+                new UncomparedCalls.Targets(
+                        Set.of("orders"), Set.of("fees"), Set.of(unreadServices));
+        return calls.find(targets).stream().map(CallKind::name).toList();
+    }
+
+    @Test
+    void eachRequestOnTheWayToALeftOutWriteIsUncompared() {
+        write("billing", ORDER);
+        write("billing", FEE);
+        post("api", "billing", "/charges");
+        write("store", ORDER);
+        post("api", "store", "/items");
+        write("api", ORDER);
+        post("test", "api", "/buy");
+        endStep("orders", "fees");
+        write("api", ORDER);
+        post("test", "api", "/reserve");
+        endStep("orders");
+
+        assertThat(uncompared()).containsExactlyInAnyOrder(FEE, "POST /charges", "POST /buy");
+    }
+
+    @Test
+    void soAreTheMessagesThatLeadToItEvenIfTheyAreAcknowledgedLater() {
+        for (var table : List.of("fees", "orders")) {
+            message("api", "bus", Role.PUBLICATION, "publish " + table);
+            post("test", "api", "/" + table);
+            message("bus", "worker", Role.DELIVERY, "deliver " + table);
+            write("worker", "INSERT INTO " + table);
+            endStep(table);
+        }
+        message("worker", "bus", Role.ACKNOWLEDGEMENT, "ack fees");
+        message("worker", "bus", Role.ACKNOWLEDGEMENT, "ack orders");
+        endStep();
+
+        assertThat(uncompared())
+                .containsExactlyInAnyOrder(
+                        FEE, "POST /fees", "publish fees", "deliver fees", "ack fees");
+    }
+
+    @Test
+    void aWriteOfTheIdleSystemIsNotCausedByTheRequestBesideIt() {
+        write("api", FEE);
+        calls.onIdlePeriodEnded(insertsInto("fees"));
+        write("api", FEE);
+        write("api", ORDER);
+        post("test", "api", "/buy");
+        endStep("orders", "fees");
+        write("api", FEE);
+        endStep("fees");
+
+        assertThat(uncompared()).containsExactly(FEE);
+    }
+
+    @Test
+    void aWriteAfterTheEndOfTheTestMayComeFromAnyOfItsRequests() {
+        write("api", ORDER);
+        post("test", "api", "/buy");
+        endStep("orders");
+        write("api", FEE);
+        endStep("fees");
+
+        assertThat(uncompared()).containsExactlyInAnyOrder(FEE, "POST /buy");
+    }
+
+    @Test
+    void aRequestThatReachesUnreadFilesIsUncompared() {
+        write("archive", ORDER);
+        post("api", "archive", "/files");
+        post("test", "api", "/buy");
+        endStep("orders");
+
+        assertThat(uncompared()).isEmpty();
+        assertThat(uncompared("archive")).containsExactlyInAnyOrder("POST /files", "POST /buy");
+    }
+
+    @Test
+    void aStatementMayChangeALeftOutTableThroughATriggerOrAFunction() {
+        query("api", "SELECT FROM orders");
+        query("api", "SELECT charge (?)");
+        write("api", ORDER);
+        post("test", "api", "/buy");
+        endStep("orders", "fees");
+        write("api", "DELETE FROM orders");
+        post("test", "api", "/cancel");
+        endStep("orders");
+
+        assertThat(uncompared()).containsExactlyInAnyOrder(ORDER, "SELECT charge (?)", "POST /buy");
+    }
+
+    @Test
+    void aCleanUpDoesNotAccountForTheRowsOfATrigger() {
+        write("janitor", "DELETE FROM fees");
+        write("api", ORDER);
+        post("test", "api", "/buy");
+        endStep("orders", "fees");
+
+        assertThat(uncompared()).contains(ORDER);
+    }
+
+    @Test
+    void aTableThatTheServerChangesByItselfPointsToNoTrigger() {
+        calls.onIdlePeriodEnded(insertsInto("fees"));
+        write("api", ORDER);
+        post("test", "api", "/buy");
+        endStep("orders", "fees");
+
+        assertThat(uncompared()).isEmpty();
+    }
+}
