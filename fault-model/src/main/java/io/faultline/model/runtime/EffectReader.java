@@ -33,6 +33,9 @@ import java.util.stream.Stream;
 final class EffectReader {
     private static final int FIRST_ERROR_STATUS = 400;
 
+    /// A client of SMTP may send these when it starts. They carry no mail (RFC 5321, 4.1.1).
+    private static final Set<String> SMTP_GREETINGS = Set.of("EHLO", "HELO", "NOOP");
+
     private final World world;
     private final EffectSettings settings;
 
@@ -103,15 +106,16 @@ final class EffectReader {
         if (tests.contains(exchange.to()) && exchange.is(BrokerMessage.Role.DELIVERY)) {
             return; // A test stores nothing.
         }
+        if (SMTP_GREETINGS.contains(exchange.call().name()) && !exchange.isSql()) {
+            return;
+        }
         callees.onAnyExchange(exchange);
         if (tests.contains(exchange.from())) {
             uncompared.onCallOfTest(exchange);
             return;
         }
         callees.onExchange(exchange);
-        if (phase != Phase.IDLE) {
-            uncompared.onCallOfService(exchange);
-        }
+        uncompared.onCallOfService(exchange);
         if (exchange.call().access() != Access.READ) {
             lastWriteAt = Kronos.currentTime();
         }
@@ -195,7 +199,11 @@ final class EffectReader {
         messages.clear();
         takeUnansweredWrites();
         callees.onStepEnded();
-        uncompared.onStepEnded(phase == Phase.LEARNING);
+        if (phase == Phase.IDLE) {
+            uncompared.onIdlePeriodEnded(taken);
+        } else {
+            uncompared.onStepEnded(taken, phase == Phase.LEARNING);
+        }
         return taken;
     }
 
@@ -210,6 +218,16 @@ final class EffectReader {
                 .filter(possibleCaches::contains)
                 .forEach(caches::add);
         return caches;
+    }
+
+    /// The keys of Redis that are no longer read. A fault may cause the first trimming, after which
+    /// their rows would seem to be missing.
+    List<String> unreadKeys() {
+        return skipped.stream()
+                .filter(it -> it.unreadHost().isPresent())
+                .map(Skipped::name)
+                .filter(it -> it.startsWith(UncomparedCalls.REDIS_PREFIX))
+                .toList();
     }
 
     /// Why the latest read was incomplete.
@@ -236,10 +254,14 @@ final class EffectReader {
                 all.add(new Omission(name, "it gets no response", Optional.of(callee)));
             }
         });
-        files.omissions(callees::getsWrites).stream()
-                .filter(it -> !callees.isBackingService(it.blindTo().orElseThrow()))
-                .forEach(all::add);
+        all.addAll(omissionsOfFiles());
         return all.stream().distinct().toList();
+    }
+
+    private List<Omission> omissionsOfFiles() {
+        return files.omissions(callees::getsWrites).stream()
+                .filter(it -> !callees.isBackingService(it.blindTo().orElseThrow()))
+                .toList();
     }
 
     List<EffectReport.CallKind> uncomparedCalls(List<EffectReport.Flow> flows) {
@@ -252,7 +274,9 @@ final class EffectReader {
             leftOut.addAll(flow.varyingTargets());
             leftOut.addAll(flow.targetsWithVaryingData());
         }
-        return uncompared.find(new UncomparedCalls.Targets(compared, leftOut));
+        var unread = new TreeSet<String>();
+        omissionsOfFiles().forEach(it -> unread.add(it.blindTo().orElseThrow()));
+        return uncompared.find(new UncomparedCalls.Targets(compared, leftOut, unread));
     }
 
     /// Whether a service has made a call that may have changed something.

@@ -4,6 +4,7 @@ import static io.faultline.scenario.InlineRuns.judgement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.effect.EffectReport;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
@@ -122,6 +123,7 @@ class ComparedStoresTest {
     @CsvSource({
         "/data/orders.txt, '', INCONCLUSIVE",
         "/tmp/shop.db, '', INCONCLUSIVE",
+        "map:/data/orders.bin, '', INCONCLUSIVE",
         "/data/orders.txt, uncompared files of shop, HELD"
     })
     void theFilesOfAServiceAreAStoreThatIsNotRead(String file, String tolerated, Answer answer) {
@@ -129,12 +131,12 @@ class ComparedStoresTest {
                 judgement(run(shopThatAppendsTo(file), tolerated, "POST /send"), "same-effects");
 
         assertThat(check.answer()).as(check.finding()).isEqualTo(answer);
-        assertThat(check.finding()).contains("files of shop", file);
+        assertThat(check.finding()).contains("files of shop", file.replace("map:", ""));
     }
 
     @Tag("extended")
     @ParameterizedTest
-    @CsvSource({"/data/shop.log.1", "/tmp/upload"})
+    @CsvSource({"/data/shop.log.1", "/tmp/upload", "map:/tmp/buffer"})
     void logsAndTemporaryFilesAreNoStore(String file) {
         assertThat(failedChecks(run(shopThatAppendsTo(file), "", "POST /send"))).isEmpty();
     }
@@ -142,6 +144,19 @@ class ComparedStoresTest {
     private static String shopThatAppendsTo(String file) {
         return program("shop", SHOP, "", SEND_MAIL, file + " <id>")
                 + program("mail", MAIL, "", "409", "{}");
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @CsvSource({"NOOP, HELD", "MAIL FROM:<id>, INCONCLUSIVE"})
+    void aGreetingOfSmtpIsNoWrite(String command, Answer answer) {
+        var programs =
+                program("shop", SHOP, "", SEND_MAIL, "smtp:25 " + command)
+                        + program("mail", MAIL, "", "409", "{}")
+                        + program("smtp", ARCHIVE, "", "25");
+        var check = judgement(run(programs, "", "POST /send"), "same-effects");
+
+        assertThat(check.answer()).as(check.finding()).isEqualTo(answer);
     }
 
     @Tag("extended")
@@ -238,6 +253,30 @@ class ComparedStoresTest {
 
         assertThat(failedChecks(result)).containsExactly("same-effects");
         assertThat(judgement(result, "same-effects").finding()).contains("uncompared Redis recent");
+    }
+
+    @Tag("slow")
+    @Tag("servers")
+    @Test
+    void theFieldsOfAStreamAndTheBytesOfAValueAreRead() {
+        ServerScenarios.assumeServerAvailable(ServiceKind.REDIS);
+        var shop =
+                program(
+                        "shop",
+                        SHOP,
+                        "",
+                        "store:6379 XADD ledger * token t<id>",
+                        "store:6379 BITFIELD seats SET u1 0 1 INCRBY u7 1 1");
+        var result = run(shop + "store: { service: redis }", "", "XADD");
+
+        assertThat(failedChecks(result)).containsExactly("same-effects (repeated Redis ledger)");
+        assertThat(
+                        EffectReport.in(result.trace())
+                                .orElseThrow()
+                                .flows()
+                                .getFirst()
+                                .varyingColumns())
+                .containsExactlyInAnyOrder("Redis ledger.token", "Redis seats.value");
     }
 
     @Tag("slow")
