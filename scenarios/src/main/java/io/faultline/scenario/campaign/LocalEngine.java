@@ -4,6 +4,7 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -83,6 +84,12 @@ public final class LocalEngine implements Engine {
     @Override
     public void interrupt() {
         worker.interrupt();
+    }
+
+    /// The failures of a search that have no record, because an interrupt came before they were
+    /// reduced and rerun.
+    public List<RunRecord> unconfirmedFailures() {
+        return worker.unconfirmedFailures();
     }
 
     /// Whether that was done: then it makes no more runs.

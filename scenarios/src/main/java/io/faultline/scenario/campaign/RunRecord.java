@@ -307,7 +307,7 @@ public record RunRecord(
     }
 
     /// Whether it is neither clean nor inconclusive.
-    boolean isFailure() {
+    public boolean isFailure() {
         return exitCode != Verdict.ALL_HELD && exitCode != Verdict.INCONCLUSIVE;
     }
 

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -60,6 +61,10 @@ public final class Worker {
     private final Map<Source, Scenario> scenarioCache = new Latest();
     private final ReadWriteLock exclusiveRunLock = new ReentrantReadWriteLock();
     private final Set<SimulationHandle> runningSimulations = ConcurrentHashMap.newKeySet();
+
+    /// By seed, the failures of the tasks in progress, and of those that were interrupted.
+    private final Map<Long, RunRecord> unconfirmedFailures = new ConcurrentSkipListMap<>();
+
     private final FreshRerun freshRerun = new FreshRerun();
     private volatile boolean interrupted;
     private volatile BiConsumer<RunRecord, Run> runListener = (_, _) -> {};
@@ -127,6 +132,17 @@ public final class Worker {
     ///
     /// @return empty if the worker was interrupted
     public Optional<RunRecord> produceRecord(Task task) {
+        var record = produceConfirmedRecord(task);
+        record.ifPresent(_ -> unconfirmedFailures.remove(task.seed()));
+        return record;
+    }
+
+    /// The failures of a search whose reduction or rerun was interrupted.
+    List<RunRecord> unconfirmedFailures() {
+        return List.copyOf(unconfirmedFailures.values());
+    }
+
+    private Optional<RunRecord> produceConfirmedRecord(Task task) {
         if (task.guided().filter(it -> !it.episodes().isEmpty()).isEmpty()) {
             return recheck(task, produceFirstRecord(task));
         }
@@ -253,6 +269,17 @@ public final class Worker {
                             return RunRecord.timedOut(task, run);
                         }
                         var record = produceRecord(task, scenario, run);
+                        if (task.search().isPresent() && record.isFailure()) {
+                            // A step of a reduction replaces the larger run, unless it fails
+                            // otherwise.
+                            unconfirmedFailures.merge(
+                                    task.seed(),
+                                    record,
+                                    (first, later) ->
+                                            first.signature().equals(later.signature())
+                                                    ? later
+                                                    : first);
+                        }
                         shown.accept(record, run);
                         return record;
                     });

@@ -314,7 +314,8 @@ final class SearchCommand implements Callable<Integer> {
                 words -> search.interimReportHtml(version, words, folder.path()),
                 outsideEvents -> {
                     var found =
-                            new SearchReport(search, campaign.stopReason().orElseThrow(), version);
+                            new SearchReport(search, campaign.stopReason().orElseThrow(), version)
+                                    .withUncounted(log, here.unconfirmedFailures());
                     timelines.retainReported(found);
                     files.write(found);
                     machine.writeManifest(folder.path(), earlier > 0);

@@ -168,7 +168,7 @@ public final class FirstFailureReports {
     /// Deletes the reports that are not in the final set. An interrupted search keeps all reports,
     /// because it may have announced a failure that it has not yet counted.
     public void retainReported(SearchReport report) throws IOException {
-        if (report.ending() == Campaign.Ending.INTERRUPTED) {
+        if (report.ending() == Campaign.Ending.INTERRUPTED || !report.uncounted().isEmpty()) {
             return;
         }
         deleteReports(

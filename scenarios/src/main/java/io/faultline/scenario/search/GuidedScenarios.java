@@ -9,6 +9,7 @@ import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.compose.PrivateSettings;
 import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.program.InputCopies;
@@ -79,6 +80,11 @@ public final class GuidedScenarios {
                         Optional.of(settings.get(seed)),
                         FirstFailureReports.seedDirectory(directory, seed));
             }
+        }
+        for (var failure : report.uncounted()) {
+            write(
+                    failure.guidance().map(Guidance::settings),
+                    FirstFailureReports.seedDirectory(directory, failure.seed()));
         }
         for (var seeds : report.failingSeeds().values()) {
             for (long seed : seeds) {

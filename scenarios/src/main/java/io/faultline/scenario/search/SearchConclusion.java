@@ -22,6 +22,9 @@ record SearchConclusion(SearchReport report) {
     Conclusion ofRuns() {
         var summary = report.summary();
         int code = report.allowsVacuous() ? summary.exitCodeAllowingVacuous() : summary.exitCode();
+        for (var failure : report.uncounted()) {
+            code = RunRecord.worse(code, failure.exitCode());
+        }
         if (report.hasFailures()) {
             return new Conclusion(
                     Status.FAILURES,

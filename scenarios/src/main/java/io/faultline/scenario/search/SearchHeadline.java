@@ -67,6 +67,11 @@ record SearchHeadline(SearchReport report) {
                 && ofRuns.exitCode() == report.summary().exitCode()) {
             return mostSevereGroup();
         }
+        for (var failure : report.uncounted()) {
+            if (failure.exitCode() == ofRuns.exitCode()) {
+                return Optional.of(describe(SearchSummary.Group.of(failure)));
+            }
+        }
         if (report.baseline().isPresent()) {
             return report.baseline().map(it -> "without faults, " + it.finding());
         }

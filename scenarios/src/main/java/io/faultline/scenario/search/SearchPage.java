@@ -129,11 +129,13 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         long runs = summary.runCount();
         var conclusion = report.conclusion();
         if (conclusion.reason().isPresent()
+                || !report.uncounted().isEmpty()
                 || conclusion.status() == Conclusion.Status.FINDINGS
                 || conclusion.status() == Conclusion.Status.VACUOUS) {
             return Html.withFullStop(
                     Html.capitalise(new SearchHeadline(report).reason().orElseThrow()));
         }
+
         if (summary.failureCount() == 0 && report.hasFailures()) {
             return "No seed failed, but a run without faults did.";
         }

@@ -22,6 +22,7 @@ import io.faultline.scenario.campaign.Confidence;
 import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.LatencyLog;
 import io.faultline.scenario.campaign.OutsideEvents;
+import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
@@ -59,6 +60,7 @@ import java.util.stream.Stream;
 /// @param causes the likely cause according to the logs, by group name, for some groups
 /// @param allowsVacuous whether runs that did not exercise a check are accepted
 /// @param outsideEvents what happened outside the runs
+/// @param uncounted the [UncountedFailures]
 public record SearchReport(
         Search.Plan plan,
         SearchSummary summary,
@@ -71,7 +73,8 @@ public record SearchReport(
         Optional<GuidedResults> guided,
         SortedMap<String, Cause> causes,
         boolean allowsVacuous,
-        OutsideEvents outsideEvents) {
+        OutsideEvents outsideEvents,
+        List<RunRecord> uncounted) {
 
     /// Incremented when a change to the JSON could break a reader.
     public static final int SCHEMA_VERSION = 1;
@@ -121,12 +124,20 @@ public record SearchReport(
                 search.guidedResults(),
                 grouping.causesByGroup(),
                 false,
-                OutsideEvents.NONE);
+                OutsideEvents.NONE,
+                List.of());
     }
 
     /// The same results, with everything else that decides the conclusion.
     public SearchReport concludedWith(boolean allowVacuous, OutsideEvents others) {
         return RecordCopier.in(this, "allowsVacuous", allowVacuous, "outsideEvents", others);
+    }
+
+    /// The same results, with the failures that were seen but not counted.
+    ///
+    /// @param unconfirmed the failures of the tasks that were interrupted
+    public SearchReport withUncounted(RunLog log, List<RunRecord> unconfirmed) {
+        return RecordCopier.in(this, "uncounted", UncountedFailures.of(this, log, unconfirmed));
     }
 
     Conclusion conclusion() {
@@ -148,7 +159,7 @@ public record SearchReport(
 
     /// Whether a seed has failed, or a run without faults has violated a check.
     public boolean hasFailures() {
-        return summary.failureCount() > 0 || isViolatedWithoutFaults();
+        return summary.failureCount() > 0 || !uncounted.isEmpty() || isViolatedWithoutFaults();
     }
 
     /// The seeds of a signature in `--seeds` syntax, truncated if there are many.
@@ -313,6 +324,10 @@ public record SearchReport(
                                 "found",
                                 unexpectedFindings().stream()
                                         .map(it -> json(it.getKey(), it.getValue())))
+                        .with(
+                                "uncounted",
+                                Optional.of(uncounted.stream().map(this::json).toList())
+                                        .filter(it -> !it.isEmpty()))
                         .with("assertions", summary.assertions().toJson())
                         .with(
                                 "failureProbability",
@@ -372,6 +387,19 @@ public record SearchReport(
                 .with("firstSeedText", Long.toString(seen.seed()))
                 .with("sentence", seen.sentence())
                 .with("replay", replayCommand(seen.seed()));
+    }
+
+    private JsonObject json(RunRecord failure) {
+        return new JsonObject()
+                .with("signature", failure.signature().text())
+                .with("seed", failure.seed())
+                .with("findings", failure.findings())
+                .with(
+                        "replay",
+                        plan.replay()
+                                + failure.guidance()
+                                        .map(it -> Guidance.arguments(it.settings()))
+                                        .orElse(" --seed " + failure.seed()));
     }
 
     Optional<TriedShare> triedShare() {
@@ -458,6 +486,16 @@ public record SearchReport(
                 lines.add("    needed:    " + shrunk.get(entry.getKey()).line());
                 lines.add("    shrunk:    " + file(group.seed()));
             }
+        }
+        for (var failure : uncounted) {
+            lines.add("");
+            lines.add(
+                    "seen, but not yet counted or confirmed: "
+                            + Signature.inWords(failure.signature().text()));
+            failure.findings().values().stream()
+                    .limit(1)
+                    .forEach(it -> lines.add(findingWithSeed(failure.seed(), truncate(it, true))));
+            lines.add("    " + reproductionHint(failure.seed(), directory));
         }
         if (!summary.found().isEmpty()) {
             lines.add("");

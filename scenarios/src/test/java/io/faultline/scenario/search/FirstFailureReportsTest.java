@@ -9,10 +9,13 @@ import io.faultline.scenario.campaign.RunLog;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +63,7 @@ class FirstFailureReportsTest {
     }
 
     @Test
-    void aFailureThatWasWrittenButNotCountedSurvivesAnInterrupt() throws IOException {
+    void aFailureThatWasWrittenButNotCountedIsReportedAfterAnInterrupt() throws IOException {
         var engine = new LocalEngine(1);
         var timelines = new FirstFailureReports(folder, "test");
         var search = new Search(Lossy.plan("1..40"), Optional.empty(), List.of());
@@ -74,12 +77,49 @@ class FirstFailureReportsTest {
                     campaign.interrupt();
                 }
             });
-            var report = new SearchReport(search, campaign.run(), "test");
+            var report =
+                    new SearchReport(search, campaign.run(), "test")
+                            .withUncounted(log, engine.unconfirmedFailures());
             timelines.retainReported(report);
 
             assertThat(report.failureGroups()).isEmpty();
+            assertThat(report.text())
+                    .startsWith(
+                            "INTERRUPTED  lossy, failures so far: seed %s violates"
+                                    .formatted(failures.getFirst()))
+                    .contains(
+                            "seen, but not yet counted or confirmed: violated",
+                            "--seed " + failures.getFirst());
+            assertThat(report.json()).contains("\"uncounted\"");
             assertThat(folder.resolve(FirstFailureReports.reportPath(failures.getFirst())))
                     .isRegularFile();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailureBehindAMissingRunFailsASearchThatRanOutOfTime(boolean hasFailed)
+            throws IOException {
+        var search = new Search(Lossy.plan("1..40"), Optional.empty(), List.of());
+        var engine = new LocalEngine(1);
+        try (var log = RunLog.open(folder.resolve("runs.ndjson"))) {
+            var tasks =
+                    new Search(search.plan(), Optional.empty(), List.of()).nextRound().iterator();
+            tasks.next();
+            engine.run(
+                    tasks,
+                    it -> {
+                        if (it.isFailure() == hasFailed) {
+                            log.append(it);
+                        }
+                    });
+            var ending = new Campaign(search, log, engine, Optional.of(Duration.ZERO)).run();
+            var report =
+                    new SearchReport(search, ending, "test")
+                            .withUncounted(log, engine.unconfirmedFailures());
+
+            assertThat(ending).isEqualTo(Campaign.Ending.BUDGET);
+            assertThat(report.text().startsWith("FAILURES")).as(report.text()).isEqualTo(hasFailed);
         }
     }
 }

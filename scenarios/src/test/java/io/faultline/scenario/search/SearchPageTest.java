@@ -165,7 +165,8 @@ class SearchPageTest {
                 guided,
                 report.causes(),
                 false,
-                OutsideEvents.NONE);
+                OutsideEvents.NONE,
+                List.of());
     }
 
     private SearchReport search(String seeds, int threads) throws IOException {

@@ -177,7 +177,8 @@ class SummaryTest {
                         Optional.empty(),
                         new TreeMap<>(),
                         false,
-                        OutsideEvents.NONE)
+                        OutsideEvents.NONE,
+                        List.of())
                 .json();
     }
 

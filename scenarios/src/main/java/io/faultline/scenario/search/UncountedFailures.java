@@ -1,0 +1,43 @@
+package io.faultline.scenario.search;
+
+import io.faultline.scenario.campaign.Campaign;
+import io.faultline.scenario.campaign.RunLog;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.Signature;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+
+/// Finds the failures that a search has seen, but was cut short before it could count: those that
+/// were being reduced or confirmed, and those that waited for the run of an earlier seed.
+final class UncountedFailures {
+    private UncountedFailures() {}
+
+    /// The first of each signature, the most severe first.
+    ///
+    /// @param unconfirmed the failures of the tasks that were interrupted
+    static List<RunRecord> of(SearchReport report, RunLog log, List<RunRecord> unconfirmed) {
+        if (report.ending() != Campaign.Ending.INTERRUPTED
+                && report.ending() != Campaign.Ending.BUDGET) {
+            return List.of(); // Its result must not depend on which later runs happened to finish.
+        }
+        var failures = new ArrayList<>(unconfirmed);
+        long counted = report.summary().runCount();
+        long waiting = log.size(report.plan().seeds()) - counted;
+        var seeds = report.plan().seeds().iterator();
+        for (long position = 0; waiting > 0 && seeds.hasNext(); position++) {
+            long seed = seeds.next();
+            if (position >= counted && log.has(0, seed)) {
+                waiting--;
+                log.find(0, seed).filter(RunRecord::isFailure).ifPresent(failures::add);
+            }
+        }
+        failures.sort(
+                Comparator.comparingInt((RunRecord it) -> RunRecord.gravity(it.exitCode()))
+                        .thenComparingLong(RunRecord::seed));
+        var signatures = new HashSet<Signature>(); // looked up, never iterated
+        return failures.stream().filter(it -> signatures.add(it.signature())).toList();
+    }
+}
