@@ -36,7 +36,7 @@ public final class CallCoverage {
     private final Scenario scenario;
     private final UnaryOperator<String> services;
     private final TrialFaults faults;
-    private final SkippedWrites skipped;
+    private final FirstStartCheck firstStart;
 
     /// For each route between programs, those between their hosts.
     private final Map<Route, Map<Route, SeenCall>> calls = new LinkedHashMap<>();
@@ -73,6 +73,12 @@ public final class CallCoverage {
         private Optional<Long> differingSeed = Optional.empty();
         private Optional<Cell> firstStall = Optional.empty();
         private boolean hasLostData;
+        private int bystanders;
+
+        /// How many of its undecided attempts were in runs that another trial has failed.
+        int bystanders() {
+            return bystanders;
+        }
 
         int count(Outcome outcome) {
             return counts.getOrDefault(outcome, 0);
@@ -140,8 +146,8 @@ public final class CallCoverage {
                 .forEach(it ->
                         add(new SeenCall(Route.of(it), Access.WRITE, 1, true, Optional.empty())));
         baselineCalls.forEach(this::add);
-        skipped =
-                new SkippedWrites(
+        firstStart =
+                new FirstStartCheck(
                         baselineCalls.stream().filter(this::isWriteOfFirstStart).toList(),
                         services);
     }
@@ -156,11 +162,16 @@ public final class CallCoverage {
         // Only the run without faults says what belongs to the first start.
         results.calls().forEach(it -> add(RecordCopier.in(it, "atFirstStart", Optional.empty())));
         boolean hasChanged = false;
-        for (var attempt : skipped.markAttempts(results)) {
+        boolean hasCulprit =
+                results.attempts().stream().anyMatch(it -> it.outcome() == Outcome.VIOLATED);
+        for (var attempt : firstStart.markAttempts(results)) {
             var tally = tallyOf(attempt.trial());
             var before = tally.status();
             tally.counts.merge(attempt.outcome(), 1, Integer::sum);
             tally.hasLostData |= attempt.lostData();
+            if (hasCulprit && attempt.outcome() == Outcome.UNDECIDED) {
+                tally.bystanders++;
+            }
             if (attempt.outcome() == Outcome.VIOLATED && tally.violatingSeed.isEmpty()) {
                 tally.violatingSeed = Optional.of(seed);
             }
@@ -276,6 +287,10 @@ public final class CallCoverage {
         for (var trial : trialsOf(route).toList()) {
             var column = columnOf(trial);
             cells.merge(column, tallyOf(trial).toCell(column), CallCoverage::worse);
+        }
+        var longErrors = tallyOf(new Trial(Action.LONG_ERRORS, route)).toCell(Action.ERROR_BEFORE);
+        if (longErrors.status != Status.NOT_TRIED) {
+            cells.merge(Action.ERROR_BEFORE, longErrors, CallCoverage::worse);
         }
         return List.copyOf(cells.values());
     }

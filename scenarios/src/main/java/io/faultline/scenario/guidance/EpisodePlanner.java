@@ -66,7 +66,11 @@ public final class EpisodePlanner {
     /// The same for the kills at the first start.
     private final Deque<Trial> firstStartQueue = new ArrayDeque<>();
 
-    /// @param rank 0 for the first attempt at a restart or a regular write of a service
+    /// The same for the long errors.
+    private final Deque<Trial> longErrorsQueue = new ArrayDeque<>();
+
+    /// @param rank 0 for the first attempt at a restart or a regular write of a service. The
+    ///   failure of another trial in the same run does not change it
     /// @param attempt the number of earlier attempts
     /// @param position among the calls between the same programs, so that each pair has an early
     ///   turn
@@ -79,6 +83,11 @@ public final class EpisodePlanner {
             int position,
             Merit merit,
             boolean isUnlikely) {
+        /// One with a queue of its own, which needs no ranking.
+        static Candidate unranked(Trial trial) {
+            return new Candidate(Optional.empty(), trial, 0, 0, 0, Merit.OTHER_CALL, false);
+        }
+
         Stream<Trial> trials() {
             return Stream.concat(prelude.stream(), Stream.of(trial));
         }
@@ -103,8 +112,10 @@ public final class EpisodePlanner {
     /// What is left of a search, if all further trials take effect and no new calls appear.
     ///
     /// @param trials the faults at calls that it has yet to try, and can
-    /// @param runs how many runs that takes, with the random ones between them
-    public record Remainder(int trials, int runs) {}
+    /// @param runs how many runs that takes
+    /// @param otherRuns how many of these have more urgent or random faults instead
+    /// @param briefErrors the calls at which errors have held, but only brief ones
+    public record Remainder(int trials, int runs, int otherRuns, int briefErrors) {}
 
     /// @param baselineCalls those of the run without faults
     public EpisodePlanner(Scenario scenario, List<SeenCall> baselineCalls) {
@@ -139,14 +150,18 @@ public final class EpisodePlanner {
                                 .map(it -> new Trial(coverage.columnOf(it), it.route()))
                                 .distinct()
                                 .count();
+        int briefErrors = planner.longErrorsQueue.size();
         int runs = 0;
+        int otherRuns = 0;
         while (!untried.isEmpty()) {
+            int before = untried.size();
             for (var candidate : planner.takeRun(position + runs)) {
                 untried.remove(betweenPrograms.apply(candidate.trial));
             }
             runs++;
+            otherRuns += untried.size() == before ? 1 : 0;
         }
-        return new Remainder(trials, runs);
+        return new Remainder(trials, runs, otherRuns, briefErrors);
     }
 
     public void record(long seed, EpisodeResults results) {
@@ -191,7 +206,8 @@ public final class EpisodePlanner {
                         new Candidate(
                                 prelude,
                                 new Trial(trial.action(), site.route()),
-                                rankOf(site, doServicesWrite) + Math.min(attempt, 2),
+                                rankOf(site, doServicesWrite)
+                                        + Math.min(attempt - tally.bystanders(), 2),
                                 attempt,
                                 position,
                                 meritOf(trial, site),
@@ -201,6 +217,26 @@ public final class EpisodePlanner {
         queue.clear();
         queue.addAll(inOrder(candidates));
         queueFirstStartTrials();
+        queueLongErrors(trials);
+    }
+
+    /// At the regular calls that have survived a few errors.
+    private void queueLongErrors(List<Trial> trials) {
+        longErrorsQueue.clear();
+        trials.stream()
+                .filter(it -> it.action() == Action.ERROR_BEFORE)
+                .filter(it ->
+                        coverage.tallyOf(it).passes() > 0 && !coverage.tallyOf(it).isHarmful())
+                .map(it -> new Trial(Action.LONG_ERRORS, it.route()))
+                .filter(this::isOpen)
+                .filter(it -> coverage.sitesOf(it).stream().anyMatch(SeenCall::isSteady))
+                .forEach(it -> longErrorsQueue.add(new Trial(it.action(), nextSiteOf(it).route())));
+    }
+
+    /// For a trial that has to pass only once.
+    private boolean isOpen(Trial trial) {
+        var tally = coverage.tallyOf(trial);
+        return tally.passes() == 0 && !isGivenUp(tally);
     }
 
     private static boolean isGivenUp(Tally tally) {
@@ -241,8 +277,7 @@ public final class EpisodePlanner {
     private void queueFirstStartTrials() {
         firstStartQueue.clear();
         coverage.firstStartTrials().stream()
-                .filter(it -> coverage.tallyOf(it).count(Outcome.HELD) == 0)
-                .filter(it -> !isGivenUp(coverage.tallyOf(it)))
+                .filter(this::isOpen)
                 .map(this::nextSiteOf)
                 .sorted(Comparator.comparing(it -> it.access() != Access.WRITE))
                 .forEach(it ->
@@ -340,10 +375,13 @@ public final class EpisodePlanner {
         if (!firstStartQueue.isEmpty() && isForFirstStart(position)) {
             var batch = new ArrayList<Candidate>();
             while (!firstStartQueue.isEmpty() && batch.size() < MAX_FIRST_START_KILLS) {
-                var trial = firstStartQueue.remove();
-                batch.add(new Candidate(Optional.empty(), trial, 0, 0, 0, Merit.RESTART, false));
+                batch.add(Candidate.unranked(firstStartQueue.remove()));
             }
             return batch;
+        }
+        // Long errors take half of chaos, so they get a run that would have had random faults.
+        if (!longErrorsQueue.isEmpty() && !areWritesOpen() && position % 4 == 3) {
+            return List.of(Candidate.unranked(longErrorsQueue.remove()));
         }
         return queue.isEmpty() || !isSystematic(position) ? List.of() : takeBatch();
     }
@@ -351,14 +389,17 @@ public final class EpisodePlanner {
     /// The first start gets runs of its own, because a fault in the warm-up leaves the checks of
     /// later episodes without a baseline. It waits for the best writes, but not for long.
     private boolean isForFirstStart(int position) {
-        boolean areWritesOpen = !queue.isEmpty() && queue.element().rank == 0;
-        return areWritesOpen
+        return areWritesOpen()
                 ? position % 4 == 0 && position > 0
                 : position % 4 == 2 || position % 8 == 4;
     }
 
+    private boolean areWritesOpen() {
+        return !queue.isEmpty() && queue.element().rank == 0;
+    }
+
     /// The less urgent the open trials are, the more runs have random faults. Even a system with
-    /// many writes gets some, because no trial is a long or an overlapping fault.
+    /// many writes gets some, because no trial is a long outage or an overlapping fault.
     private boolean isSystematic(int position) {
         return switch (queue.element().rank) {
             case 0 -> position % 8 != 5;

@@ -2,6 +2,7 @@ package io.faultline.scenario.guidance;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.effect.EffectReport;
 import io.faultline.model.fault.IncompleteRecovery;
 import io.faultline.model.history.BrokerMessage;
@@ -246,10 +247,20 @@ public final class EpisodeRun {
                             episode.filter(_ -> isInChaos(entry) && !steady.contains(route))
                                     .filter(it -> !it.strikesFirstStart())
                                     .flatMap(it -> it.prelude().or(it::trial)),
-                            Optional.of(1)
-                                    .filter(_ -> isStartStruck || ofFirstStart.contains(route)),
+                            Optional.empty(),
                             Annotation.at(result.trace(), entry.index(), BrokerMessage.class));
             calls.merge(route, seen, SeenCall::plus);
+        }
+        if (isStartStruck || !ofFirstStart.isEmpty()) {
+            var phases = result.phases();
+            var writes =
+                    new StartWrites(
+                            result.trace(), (phases.chaos().nanos() + phases.quiet().nanos()) / 2);
+            calls.replaceAll((route, it) ->
+                    isStartStruck || ofFirstStart.contains(route)
+                            ? RecordCopier.in(
+                                    it, "atFirstStart", Optional.of(writes.countOf(route)))
+                            : it);
         }
         var kept =
                 calls.values().stream()

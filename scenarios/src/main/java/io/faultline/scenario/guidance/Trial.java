@@ -12,6 +12,9 @@ public record Trial(Action action, Route route) {
         /// Kills a consumer once the broker regards a message as done: just after its
         /// acknowledgement, or its delivery. It shares the cell of another action.
         KILL_CONSUMER,
+        /// [#ERROR_BEFORE] for long enough to exhaust a pool or a budget of retries. It follows
+        /// once that has held, and shares its cell.
+        LONG_ERRORS,
         LOSE_REPLY,
         LOSE_REQUEST,
         KILL_CALLER,

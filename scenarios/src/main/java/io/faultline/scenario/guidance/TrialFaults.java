@@ -48,13 +48,16 @@ final class TrialFaults {
     /// Longer than common timeouts.
     private static final Duration MAX_DELAY = Duration.ofSeconds(3);
 
+    /// Longer than common series of retries.
+    private static final Duration MAX_LONG_ERRORS = Duration.ofSeconds(30);
+
     private static final Duration MAX_DOWNTIME = Duration.ofMillis(300);
     private static final Duration INSTANT = Duration.ofMillis(1);
 
     /// An acknowledgement dies with a consumer that is killed at the same instant.
     private static final Duration JUST_AFTER = Duration.ofNanos(1000);
 
-    /// None of these takes more than this part of chaos.
+    /// None of these but the long errors takes more than this part of chaos.
     private static final int CHAOS_DIVISOR = 5;
 
     private final List<NodeId> targets;
@@ -98,7 +101,7 @@ final class TrialFaults {
             case RESTART -> firstAllowed(to, new Kill(to), new Crash(List.of(), to));
             case LOSE_REPLY -> firstAllowed(either, new LostReply(from, to, call));
             case LOSE_REQUEST -> firstAllowed(either, new LostRequest(from, to, call));
-            case ERROR_BEFORE, ERROR_AFTER ->
+            case ERROR_BEFORE, LONG_ERRORS, ERROR_AFTER ->
                     CallObserved.isHttp(call.get()) && !clientHosts.contains(trial.route().from())
                             ? firstAllowed(either, errorReply(trial, from, to))
                             : Optional.empty();
@@ -148,6 +151,10 @@ final class TrialFaults {
     }
 
     Duration durationOf(Trial trial) {
+        if (trial.action() == Action.LONG_ERRORS) {
+            // The other half of chaos shows whether the system recovers.
+            return Duration.ofMillis(Math.min(MAX_LONG_ERRORS.toMillis(), chaos.toMillis() / 2));
+        }
         if (trial.action().restarts()) {
             return capped(MAX_DOWNTIME);
         }
@@ -171,7 +178,12 @@ final class TrialFaults {
         var route = trial.route();
         Class<? extends Observed> event =
                 switch (trial.action()) {
-                    case LOSE_REQUEST, DELAY_CALL, ERROR_BEFORE, ERROR_AFTER, KILL_CONSUMER ->
+                    case LOSE_REQUEST,
+                            DELAY_CALL,
+                            ERROR_BEFORE,
+                            LONG_ERRORS,
+                            ERROR_AFTER,
+                            KILL_CONSUMER ->
                             CallSent.class;
                     default ->
                             message.filter(it -> strikesWhenSent(trial.action(), it)).isPresent()

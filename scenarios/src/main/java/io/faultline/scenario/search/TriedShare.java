@@ -35,7 +35,7 @@ public record TriedShare(long tried, long total, Remainder remainder) {
     }
 
     String describeWithRest() {
-        return tried == total ? describe() : describe() + "; " + describeRest();
+        return describeRest().isEmpty() ? describe() : describe() + "; " + describeRest();
     }
 
     /// Empty if all were tried.
@@ -44,16 +44,27 @@ public record TriedShare(long tried, long total, Remainder remainder) {
         long unreachable = total - tried - remainder.trials();
         if (isOpen()) {
             parts.add(
-                    "%s would take at least %s"
+                    "%s would take at least %s%s"
                             .formatted(
                                     unreachable > 0
                                             ? Quantity.count(remainder.trials()) + " more"
                                             : "the rest",
-                                    Quantity.count(remainder.runs(), "more seed")));
+                                    Quantity.count(remainder.runs(), "more seed"),
+                                    remainder.otherRuns() > 0
+                                            ? ", "
+                                                    + Quantity.count(remainder.otherRuns())
+                                                    + " of them for other faults"
+                                            : ""));
         }
         if (unreachable > 0) {
             parts.add(
                     "for " + Quantity.count(unreachable) + ", the call did not come during chaos");
+        }
+        if (remainder.briefErrors() > 0) {
+            parts.add(
+                    "at "
+                            + Quantity.count(remainder.briefErrors(), "call")
+                            + ", 'error before' has only been brief");
         }
         return String.join("; ", parts);
     }

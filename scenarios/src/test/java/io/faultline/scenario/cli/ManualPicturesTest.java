@@ -65,7 +65,7 @@ class ManualPicturesTest {
                         "struck-calls.png",
                         "search|"
                                 + EXAMPLES
-                                + "applications/checkout/checkout.yaml|--guided|--seeds=1..5",
+                                + "applications/checkout/checkout.yaml|--guided|--seeds=1..9",
                         "summary.html",
                         ".card:has(svg):has(td .badge)",
                         "POST /charges"),

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -289,5 +290,52 @@ class EpisodePlannerTest {
                                 .generatedFaults())
                 .map(it -> Kind.name(it.fault()))
                 .startsWith(fault);
+    }
+
+    @Test
+    void aTrialThatSharedItsRunWithACulpritIsRepeatedSoonButAfterTheUntriedWrites() {
+        var bystander = new Trial(Action.LOSE_REQUEST, COMMIT);
+        var culprit = new Trial(Action.LOSE_REPLY, COMMIT);
+        var undecided = new Attempt(bystander, Outcome.UNDECIDED);
+        var read = new Route("api", "db", "SELECT FROM a");
+        var calls =
+                new SeenCall[] {
+                    regular(COMMIT, Access.WRITE),
+                    regular(INSERT, Access.WRITE),
+                    regular(read, Access.READ)
+                };
+
+        assertThat(
+                        nextTrials(
+                                planner("connection-reset", calls),
+                                undecided,
+                                new Attempt(culprit, Outcome.VIOLATED)))
+                .map(Trial::route)
+                .containsExactly(INSERT, INSERT, COMMIT, read, read);
+        assertThat(
+                        nextTrials(
+                                planner("connection-reset", calls),
+                                undecided,
+                                new Attempt(culprit, Outcome.HELD)))
+                .map(Trial::route)
+                .containsExactly(INSERT, INSERT, read, read, COMMIT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HELD, true", "VIOLATED, false", "MISSED, false"})
+    void errorsThatHaveHeldAreRepeatedOnceForHalfOfChaos(Outcome brief, boolean isRepeated) {
+        var route = new Route("api", "db", "GET /status");
+        var planner = planner("error-reply", regular(route, Access.READ));
+        nextPlan(planner, new Attempt(new Trial(Action.ERROR_BEFORE, route), brief));
+
+        assertThat(planner.plan(4, 3).stream().flatMap(it -> it.generatedFaults().stream()))
+                .map(it -> it.length().orElseThrow())
+                .isEqualTo(
+                        isRepeated
+                                ? List.of(new Constant(Duration.ofSeconds(30).toNanos()))
+                                : List.of());
+
+        nextPlan(planner, new Attempt(new Trial(Action.LONG_ERRORS, route), Outcome.HELD));
+        assertThat(planner.plan(8, 7)).isEmpty();
     }
 }

@@ -43,7 +43,7 @@ class TrialTableTest {
                                               b: { like: a, files: { id: 2 } }
                                               c: { like: a, arguments: [worker] }
                                             phases: { chaos: 5s }
-                                            swarm: { kinds: [kill] }
+                                            swarm: { kinds: [kill, error-reply] }
                                             """),
                                     Map.of()),
                     List.of());
@@ -82,7 +82,7 @@ class TrialTableTest {
                                 true,
                                 Optional.empty()),
                         new SeenCall(
-                                new Route("a", "c", "GET /"),
+                                new Route("a", "c", "SELECT FROM b"),
                                 Access.READ,
                                 0,
                                 false,
@@ -113,6 +113,9 @@ class TrialTableTest {
                 .isEqualTo(
                         "1 of 3 faults at calls tried; 1 more would take at least 1 more seed; for"
                                 + " 1, the call did not come during chaos");
+        share = TriedShare.of(coverage.rows(), EpisodePlanner.remainderOf(coverage, 5));
+        assertThat(share.orElseThrow().describeWithRest())
+                .contains("at least 2 more seeds, 1 of them for other faults");
     }
 
     private List<Cell> cellsAfter(BrokerMessage.Role role, Trial.Action action, Outcome outcome) {
@@ -172,5 +175,25 @@ class TrialTableTest {
                         "stalled        seed 1, after the restart of a/b: b opened no port again");
         assertThat(linesAfterRestart(3, Outcome.VIOLATED, Optional.empty()))
                 .containsExactly("restarts       a/b violated (seed 3), c not tried");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HELD, HELD", "VIOLATED, VIOLATED", "UNDECIDED, INCONCLUSIVE"})
+    void theSummarySaysThatErrorsWereBriefUntilLongOnesDecideTheirCell(
+            Outcome outcome, Status status) {
+        var route = new Route("a", "c", "GET /status");
+        var calls = List.of(new SeenCall(route, Access.READ, 9, true, Optional.empty()));
+        var brief = new Attempt(new Trial(Trial.Action.ERROR_BEFORE, route), Outcome.HELD);
+        coverage.add(1, new EpisodeResults(calls, List.of(brief), List.of(), Optional.empty()));
+        var share = TriedShare.of(coverage.rows(), EpisodePlanner.remainderOf(coverage, 1));
+        assertThat(share.orElseThrow().describeWithRest())
+                .endsWith("at 1 call, 'error before' has only been brief");
+
+        var longer = new Attempt(new Trial(Trial.Action.LONG_ERRORS, route), outcome);
+        coverage.add(4, new EpisodeResults(calls, List.of(longer), List.of(), Optional.empty()));
+        assertThat(coverage.rows().stream().flatMap(it -> it.cells().stream()))
+                .filteredOn(Cell::fault, Trial.Action.ERROR_BEFORE)
+                .map(Cell::status)
+                .containsExactly(status);
     }
 }

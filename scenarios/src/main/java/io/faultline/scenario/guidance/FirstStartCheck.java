@@ -1,0 +1,119 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.guidance.EpisodeResults.Attempt;
+import io.faultline.scenario.guidance.EpisodeResults.Outcome;
+import io.faultline.scenario.guidance.EpisodeResults.SeenCall;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// Finds the writes of the first start that a restart has skipped or repeated. No client may need
+/// that table or that initial data, but the kill has not been shown to be harmless.
+final class FirstStartCheck {
+    private final UnaryOperator<String> services;
+
+    /// By the route between programs, in the order of the start.
+    private final Map<Route, SeenCall> expected = new LinkedHashMap<>();
+
+    /// @param writes those of the first start in the run without faults
+    FirstStartCheck(List<SeenCall> writes, UnaryOperator<String> services) {
+        this.services = services;
+        writes.forEach(it -> expected.merge(it.route().between(services), it, SeenCall::plus));
+    }
+
+    /// The attempts of a run, in which no kill holds that may have changed the number of a write.
+    List<Attempt> markAttempts(EpisodeResults results) {
+        var attempts = new ArrayList<>(results.attempts());
+        var counts = new HashMap<Route, Integer>(); // looked up, never iterated
+        for (var it : results.calls()) {
+            counts.merge(it.route().between(services), it.atFirstStart().orElse(0), Integer::sum);
+        }
+        var routes = List.copyOf(expected.keySet());
+        for (int i = 0; i < routes.size(); i++) {
+            var route = routes.get(i);
+            var write = expected.get(route);
+            int wanted = write.atFirstStart().orElseThrow();
+            int actual = counts.getOrDefault(route, 0);
+            var kind = WriteKind.of(route.call());
+            // The number of a call that is sent during chaos too can vary.
+            boolean isExact = write.count() == 0;
+            if (actual < wanted || wanted == 0 && !isExact) {
+                // The later kills did not come, if an earlier one made the restart skip them.
+                var kills = killsAt(routes.subList(0, i + 1), route.from(), results).reversed();
+                mark(
+                        attempts,
+                        kills.stream().limit(1).toList(),
+                        describe(route, actual, wanted).filter(_ -> isExact));
+            } else if (actual > wanted && (kind == WriteKind.INSERT || kind == WriteKind.APPEND)) {
+                // An upsert has the name of an insert, so this may be harmless.
+                mark(
+                        attempts,
+                        killsAt(routes.subList(i, routes.size()), route.from(), results),
+                        Optional.empty());
+            }
+        }
+        return attempts;
+    }
+
+    private static Optional<String> describe(Route route, int actual, int wanted) {
+        return Optional.of(
+                "%s %s '%s' %s, but %s without faults"
+                        .formatted(
+                                route.from(),
+                                WriteKind.of(route.call()) == WriteKind.INSERT
+                                        ? "committed"
+                                        : "sent",
+                                route.call(),
+                                Quantity.count(actual, "time"),
+                                wanted));
+    }
+
+    /// The positions of the attempts that have killed a program at some routes and have held, in
+    /// the order of these routes.
+    private List<Integer> killsAt(List<Route> routes, String program, EpisodeResults results) {
+        var kills = new ArrayList<Integer>();
+        for (var route : routes) {
+            for (int i = 0; i < results.attempts().size(); i++) {
+                if (route.from().equals(program)
+                        && isHeldKillAt(route, results.attempts().get(i))) {
+                    kills.add(i);
+                }
+            }
+        }
+        return kills;
+    }
+
+    private boolean isHeldKillAt(Route route, Attempt attempt) {
+        return attempt.outcome() == Outcome.HELD
+                && attempt.trial().action() == Trial.Action.KILL_AT_FIRST_START
+                && attempt.trial().route().between(services).equals(route);
+    }
+
+    /// The first suspect gets the stall, and the others are tried again without it.
+    ///
+    /// @param stall empty if the difference may be harmless
+    private static void mark(
+            List<Attempt> attempts, List<Integer> suspects, Optional<String> stall) {
+        for (int kill : suspects) {
+            var attempt = attempts.get(kill);
+            if (attempt.stall().isPresent()) {
+                continue;
+            }
+            boolean isBlamed = kill == suspects.getFirst();
+            var outcome = stall.isEmpty() || isBlamed ? Outcome.UNCOMPARED : Outcome.UNDECIDED;
+            attempts.set(
+                    kill,
+                    new Attempt(
+                            attempt.trial(),
+                            outcome,
+                            attempt.lostData(),
+                            stall.filter(_ -> isBlamed)));
+        }
+    }
+}

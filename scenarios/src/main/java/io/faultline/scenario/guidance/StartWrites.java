@@ -1,0 +1,142 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.kernel.Annotation;
+import io.faultline.kernel.Trace;
+import io.faultline.model.history.CallRepeated;
+import io.faultline.model.observation.CallObserved;
+import io.faultline.model.observation.CallObserved.Access;
+import io.faultline.model.observation.CallObserved.CallAnswered;
+import io.faultline.model.observation.CallObserved.CallSent;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Counts the writes of the first start, so that a run with restarts has the same numbers as one
+/// without if it has written the same data. An insert counts once it is committed, and a write that
+/// can be repeated safely counts once.
+final class StartWrites {
+    // These are looked up, never iterated.
+    private final Set<String> listening = new HashSet<>();
+    private final Set<String> serving = new HashSet<>();
+    private final Set<Integer> repetitions = new HashSet<>();
+    private final Set<Route> ongoing = new HashSet<>();
+    private final Map<Route, List<Write>> writes = new HashMap<>();
+
+    /// By caller, the inserts that it may still have to commit.
+    private final Map<String, List<Write>> open = new HashMap<>();
+
+    /// The inserts that look committed, but get a commit: MySQL needs no `BEGIN`.
+    private final Set<Route> silentTransactions = new HashSet<>();
+
+    private static final class Write {
+        private final CallObserved call;
+        private final boolean isBeforeListening;
+        private boolean isSettled;
+
+        private Write(CallObserved call, boolean isBeforeListening) {
+            this.call = call;
+            this.isBeforeListening = isBeforeListening;
+        }
+    }
+
+    /// @param startEnd a call that a server still sends after this time is part of its regular work
+    StartWrites(Trace trace, long startEnd) {
+        Annotation.in(trace, CallRepeated.class).forEach(it -> repetitions.add(it.value().entry()));
+        for (var entry :
+                trace.only(
+                        PortOpened.class,
+                        ProgramStarted.class,
+                        CallSent.class,
+                        CallAnswered.class)) {
+            switch (entry.what()) {
+                case PortOpened _ -> {
+                    listening.add(entry.actor());
+                    settleAutocommitted(entry.actor());
+                }
+                case ProgramStarted _ -> {
+                    listening.remove(entry.actor());
+                    serving.remove(entry.actor());
+                    open.remove(entry.actor());
+                }
+                case CallSent it -> {
+                    serving.add(it.to().name());
+                    if (entry.time().nanos() > startEnd && serving.contains(it.from().name())) {
+                        ongoing.add(Route.of(it));
+                    }
+                    onSent(it, entry.index());
+                }
+                case CallAnswered it when !it.error() -> onSuccess(it);
+                default -> {}
+            }
+        }
+    }
+
+    /// Of a call that is part of the regular work, only those count that a server sends before it
+    /// listens.
+    int countOf(Route route) {
+        return (int)
+                writes.getOrDefault(route, List.of()).stream()
+                        .filter(it -> it.isBeforeListening || !ongoing.contains(route))
+                        .filter(it ->
+                                it.isSettled
+                                        || it.call.access() == Access.WRITE
+                                                && !silentTransactions.contains(route))
+                        .count();
+    }
+
+    private void onSent(CallSent call, int index) {
+        var kind = WriteKind.of(call.call());
+        // All commits have the same bytes.
+        boolean isCopy =
+                repetitions.contains(index) && kind != WriteKind.APPEND && kind != WriteKind.COMMIT;
+        if (kind != WriteKind.INSERT && !isCopy) {
+            add(call).isSettled = true;
+        }
+    }
+
+    private void onSuccess(CallAnswered call) {
+        var caller = call.from().name();
+        switch (WriteKind.of(call.call())) {
+            case INSERT -> openOf(caller).add(add(call));
+            case COMMIT -> commit(call);
+            case ROLLBACK -> openOf(caller).removeIf(it -> it.call.to().equals(call.to()));
+            case BOUNDARY -> settleAutocommitted(caller);
+            default -> {}
+        }
+    }
+
+    private void commit(CallAnswered commit) {
+        var inserts = openOf(commit.from().name());
+        for (var it : inserts) {
+            if (it.call.to().equals(commit.to())) {
+                it.isSettled = true;
+                if (it.call.access() == Access.WRITE) {
+                    silentTransactions.add(Route.of(it.call));
+                }
+            }
+        }
+        inserts.removeIf(it -> it.isSettled);
+    }
+
+    private void settleAutocommitted(String caller) {
+        var inserts = openOf(caller);
+        inserts.forEach(it -> it.isSettled = it.call.access() == Access.WRITE);
+        inserts.removeIf(it -> it.isSettled);
+    }
+
+    private List<Write> openOf(String caller) {
+        return open.computeIfAbsent(caller, _ -> new ArrayList<>());
+    }
+
+    private Write add(CallObserved call) {
+        var write = new Write(call, !listening.contains(call.from().name()));
+        writes.computeIfAbsent(Route.of(call), _ -> new ArrayList<>()).add(write);
+        return write;
+    }
+}

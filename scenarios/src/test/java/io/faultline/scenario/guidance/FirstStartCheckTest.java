@@ -1,0 +1,115 @@
+package io.faultline.scenario.guidance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.kernel.Annotation;
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.history.CallRepeated;
+import io.faultline.model.observation.CallObserved.Access;
+import io.faultline.model.observation.CallObserved.CallAnswered;
+import io.faultline.model.observation.CallObserved.CallSent;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.TraceBuilder;
+import io.faultline.scenario.guidance.EpisodeResults.Attempt;
+import io.faultline.scenario.guidance.EpisodeResults.Outcome;
+import io.faultline.scenario.guidance.EpisodeResults.SeenCall;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.Optional;
+
+/// A kill during the first start holds only if the restart ends with the same initial data.
+class FirstStartCheckTest {
+    private static final NodeId APP = new NodeId("app");
+    private static final NodeId DB = new NodeId("db");
+    private static final int LATE_MILLIS = 5000;
+
+    /// The steps of `app`, in which `write` succeeds, `refused` fails, and `copy` has the bytes of
+    /// the first write. After `serve`, the writes are part of its regular work.
+    private static SeenCall count(String name, String steps) {
+        var builder = new TraceBuilder().by("app", 0, new ProgramStarted(1));
+        int time = 0;
+        int copy = 0;
+        var access = Access.WRITE;
+        for (var step : steps.split(" ")) {
+            time++;
+            switch (step) {
+                case "kill" -> builder.by("app", time, new ProgramStarted(2));
+                case "serve" -> {
+                    time += LATE_MILLIS;
+                    builder.by(
+                            "app",
+                            time,
+                            new PortOpened(80),
+                            new CallSent(new NodeId("user"), APP, "POST /", Access.WRITE));
+                }
+                case "write", "refused", "copy" -> {
+                    builder.by(
+                            "app",
+                            time,
+                            new CallSent(APP, DB, name, access),
+                            new CallAnswered(APP, DB, name, access, "refused".equals(step)));
+                    copy = "copy".equals(step) ? builder.build().size() - 2 : copy;
+                }
+                default -> {
+                    access = "BEGIN".equals(step) ? Access.UNCOMMITTED : Access.WRITE;
+                    builder.by("app", time, new CallAnswered(APP, DB, step, Access.READ, false));
+                }
+            }
+        }
+        var trace = builder.build();
+        new Annotation<>(trace.get(0), new CallRepeated(copy)).attachTo(trace);
+        var route = new Route("app", "db", name);
+        int count = new StartWrites(trace, LATE_MILLIS * 1_000_000L).countOf(route);
+        boolean isRegular = steps.contains("serve");
+        return new SeenCall(
+                route,
+                Access.WRITE,
+                isRegular ? 1 : 0,
+                isRegular,
+                Optional.empty(),
+                Optional.of(count),
+                Optional.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            textBlock =
+                    """
+                    INSERT INTO a, write write,              write kill write,                          held
+                    INSERT INTO a, write write,              write kill refused write,                  held
+                    INSERT INTO a, write write,              write kill write write,                    uncompared
+                    INSERT INTO a, write write,              write kill,                                stalled
+                    INSERT INTO a, write write,              write kill refused,                        stalled
+                    INSERT INTO a, BEGIN write write COMMIT, BEGIN write kill BEGIN write write COMMIT, held
+                    INSERT INTO a, BEGIN write write COMMIT, BEGIN write kill BEGIN write COMMIT,       stalled
+                    INSERT INTO a, BEGIN write COMMIT,       BEGIN write COMMIT kill BEGIN write ROLLBACK, held
+                    INSERT INTO a, write write COMMIT,       write kill write write COMMIT,             held
+                    INSERT INTO a, write write SET COMMIT,   write kill write SET COMMIT,               held
+                    INSERT INTO a, write write serve write,  write kill write serve write write,        held
+                    INSERT INTO a, write write serve write,  write kill serve write,                    uncompared
+                    INSERT INTO a, serve write write,        serve write kill serve write,              uncompared
+                    PUT /a/*,      write write,              write kill copy write,                     held
+                    PUT /a/*,      write write,              write kill copy,                           stalled
+                    POST /a,       write write,              write kill write,                          held
+                    POST /a,       write write,              write kill copy write,                     uncompared
+                    """)
+    void theWritesThatLastAreComparedWithTheRunWithoutFaults(
+            String name, String healthy, String struck, String result) {
+        var write = count(name, healthy);
+        var kill =
+                new Attempt(
+                        new Trial(Trial.Action.KILL_AT_FIRST_START, write.route()), Outcome.HELD);
+        var run =
+                new EpisodeResults(
+                        List.of(count(name, struck)), List.of(kill), List.of(), Optional.empty());
+
+        assertThat(new FirstStartCheck(List.of(write), it -> it).markAttempts(run))
+                .map(it -> it.stall().isPresent() ? "stalled" : Kind.name(it.outcome()))
+                .containsExactly(result);
+    }
+}
