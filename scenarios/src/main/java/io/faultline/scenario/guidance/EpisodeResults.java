@@ -1,6 +1,7 @@
 package io.faultline.scenario.guidance;
 
 import io.faultline.model.history.BrokerMessage;
+import io.faultline.model.history.Insertion;
 import io.faultline.model.observation.CallObserved.Access;
 
 import java.util.List;
@@ -20,9 +21,10 @@ public record EpisodeResults(
     /// @param isSteady whether it was sent during chaos before the first episode, and more often
     ///   than episodes explain
     /// @param provoker otherwise the trial after which it was first sent
-    /// @param atFirstStart how often a whole run sent it. Present if the run without faults sent it
-    ///   as part of a start, and in a run that struck the first start
+    /// @param atFirstStart its number according to [StartWrites]. Present if the run without faults
+    ///   sent it as part of a start, and in a run that struck the first start
     /// @param message present if it goes to or comes from a broker
+    /// @param insertion present if all its occurrences had the same
     public record SeenCall(
             Route route,
             Access access,
@@ -30,7 +32,19 @@ public record EpisodeResults(
             boolean isSteady,
             Optional<Trial> provoker,
             Optional<Integer> atFirstStart,
-            Optional<BrokerMessage> message) {
+            Optional<BrokerMessage> message,
+            Optional<Insertion> insertion) {
+        public SeenCall(
+                Route route,
+                Access access,
+                int count,
+                boolean isSteady,
+                Optional<Trial> provoker,
+                Optional<Integer> atFirstStart,
+                Optional<BrokerMessage> message) {
+            this(route, access, count, isSteady, provoker, atFirstStart, message, Optional.empty());
+        }
+
         public SeenCall(
                 Route route, Access access, int count, boolean isSteady, Optional<Trial> provoker) {
             this(route, access, count, isSteady, provoker, Optional.empty(), Optional.empty());
@@ -50,7 +64,8 @@ public record EpisodeResults(
                     provoker.or(later::provoker).filter(_ -> !steady),
                     Stream.concat(atFirstStart.stream(), later.atFirstStart.stream())
                             .reduce(Integer::sum),
-                    hasReply() ? message : later.message);
+                    hasReply() ? message : later.message,
+                    insertion.filter(it -> later.insertion.equals(Optional.of(it))));
         }
     }
 

@@ -7,6 +7,7 @@ import io.faultline.model.effect.EffectReport;
 import io.faultline.model.fault.IncompleteRecovery;
 import io.faultline.model.history.BrokerMessage;
 import io.faultline.model.history.ClientReadiness;
+import io.faultline.model.history.Insertion;
 import io.faultline.model.observation.CallObserved.CallSent;
 import io.faultline.report.Result;
 import io.faultline.report.timeline.FaultPeriod;
@@ -245,7 +246,8 @@ public final class EpisodeRun {
                                     .filter(it -> !it.strikesFirstStart())
                                     .flatMap(it -> it.prelude().or(it::trial)),
                             Optional.empty(),
-                            Annotation.at(result.trace(), entry.index(), BrokerMessage.class));
+                            Annotation.at(result.trace(), entry.index(), BrokerMessage.class),
+                            Annotation.at(result.trace(), entry.index(), Insertion.class));
             calls.merge(route, seen, SeenCall::plus);
         }
         if (isStartStruck || !ofFirstStart.isEmpty()) {

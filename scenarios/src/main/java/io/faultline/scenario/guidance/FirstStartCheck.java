@@ -40,7 +40,7 @@ final class FirstStartCheck {
             var write = expected.get(route);
             int wanted = write.atFirstStart().orElseThrow();
             int actual = counts.getOrDefault(route, 0);
-            var kind = WriteKind.of(route.call());
+            var kind = WriteKind.of(route.call(), write.insertion());
             // The number of a call that is sent during chaos too can vary.
             boolean isExact = write.count() == 0;
             if (actual < wanted || wanted == 0 && !isExact) {
@@ -49,26 +49,36 @@ final class FirstStartCheck {
                 mark(
                         attempts,
                         kills.stream().limit(1).toList(),
-                        describe(route, actual, wanted).filter(_ -> isExact));
+                        describe(route, kind, actual, wanted).filter(_ -> isExact));
             } else if (actual > wanted && (kind == WriteKind.INSERT || kind == WriteKind.APPEND)) {
-                // An upsert has the name of an insert, so this may be harmless.
+                boolean isDuplicate =
+                        isExact && write.insertion().isPresent() && !hasRemoval(route, results);
                 mark(
                         attempts,
                         killsAt(routes.subList(i, routes.size()), route.from(), results),
-                        Optional.empty());
+                        describe(route, kind, actual, wanted).filter(_ -> isDuplicate));
             }
         }
         return attempts;
     }
 
-    private static Optional<String> describe(Route route, int actual, int wanted) {
+    /// Whether the start may have deleted the rows before it inserted them again.
+    private boolean hasRemoval(Route insert, EpisodeResults results) {
+        return results.calls().stream()
+                .filter(it -> it.atFirstStart().orElse(0) > 0)
+                .map(it -> it.route().between(services))
+                .anyMatch(it ->
+                        it.from().equals(insert.from())
+                                && it.to().equals(insert.to())
+                                && WriteKind.removesRows(it.call()));
+    }
+
+    private static Optional<String> describe(Route route, WriteKind kind, int actual, int wanted) {
         return Optional.of(
                 "%s %s '%s' %s, but %s without faults"
                         .formatted(
                                 route.from(),
-                                WriteKind.of(route.call()) == WriteKind.INSERT
-                                        ? "committed"
-                                        : "sent",
+                                kind == WriteKind.INSERT ? "committed" : "sent",
                                 route.call(),
                                 Quantity.count(actual, "time"),
                                 wanted));

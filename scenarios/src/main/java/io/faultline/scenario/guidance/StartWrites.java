@@ -3,6 +3,7 @@ package io.faultline.scenario.guidance;
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
 import io.faultline.model.history.CallRepeated;
+import io.faultline.model.history.Insertion;
 import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.model.observation.CallObserved.CallAnswered;
@@ -54,6 +55,7 @@ final class StartWrites {
                         ProgramStarted.class,
                         CallSent.class,
                         CallAnswered.class)) {
+            var insertion = Annotation.at(trace, entry.index(), Insertion.class);
             switch (entry.what()) {
                 case PortOpened _ -> {
                     listening.add(entry.actor());
@@ -69,9 +71,10 @@ final class StartWrites {
                     if (entry.time().nanos() > startEnd && serving.contains(it.from().name())) {
                         ongoing.add(Route.of(it));
                     }
-                    onSent(it, entry.index());
+                    onSent(it, WriteKind.of(it.call(), insertion), entry.index());
                 }
-                case CallAnswered it when !it.error() -> onSuccess(it);
+                case CallAnswered it when !it.error() ->
+                        onSuccess(it, WriteKind.of(it.call(), insertion));
                 default -> {}
             }
         }
@@ -90,8 +93,7 @@ final class StartWrites {
                         .count();
     }
 
-    private void onSent(CallSent call, int index) {
-        var kind = WriteKind.of(call.call());
+    private void onSent(CallSent call, WriteKind kind, int index) {
         // All commits have the same bytes.
         boolean isCopy =
                 repetitions.contains(index) && kind != WriteKind.APPEND && kind != WriteKind.COMMIT;
@@ -100,9 +102,9 @@ final class StartWrites {
         }
     }
 
-    private void onSuccess(CallAnswered call) {
+    private void onSuccess(CallAnswered call, WriteKind kind) {
         var caller = call.from().name();
-        switch (WriteKind.of(call.call())) {
+        switch (kind) {
             case INSERT -> openOf(caller).add(add(call));
             case COMMIT -> commit(call);
             case ROLLBACK -> openOf(caller).removeIf(it -> it.call.to().equals(call.to()));

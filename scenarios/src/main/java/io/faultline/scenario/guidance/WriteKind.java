@@ -1,6 +1,10 @@
 package io.faultline.scenario.guidance;
 
+import io.faultline.model.history.Insertion;
+
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What the verb of a call in SQL, Redis, HTTP or a broker's protocol says about repeating it.
 enum WriteKind {
@@ -19,7 +23,10 @@ enum WriteKind {
 
     OTHER;
 
-    static WriteKind of(String call) {
+    static WriteKind of(String call, Optional<Insertion> insertion) {
+        if (insertion.isPresent()) {
+            return insertion.get() == Insertion.UNCONDITIONAL ? INSERT : OTHER;
+        }
         return switch (call.split(" ", 2)[0].toUpperCase(Locale.ROOT)) {
             case "INSERT" -> INSERT;
             case "POST",
@@ -41,5 +48,9 @@ enum WriteKind {
             case "BEGIN", "START", "CREATE", "ALTER", "DROP", "SET" -> BOUNDARY;
             default -> OTHER;
         };
+    }
+
+    static boolean removesRows(String call) {
+        return Stream.of("DELETE ", "TRUNCATE ", "DROP ").anyMatch(call::startsWith);
     }
 }

@@ -6,6 +6,7 @@ import io.faultline.kernel.Annotation;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.CallRepeated;
+import io.faultline.model.history.Insertion;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.CallObserved.CallSent;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A kill during the first start holds only if the restart ends with the same initial data.
@@ -63,6 +65,17 @@ class FirstStartCheckTest {
         }
         var trace = builder.build();
         new Annotation<>(trace.get(0), new CallRepeated(copy)).attachTo(trace);
+        var insertion =
+                Optional.ofNullable(
+                        Map.of(
+                                        "INSERT INTO plain",
+                                        Insertion.UNCONDITIONAL,
+                                        "INSERT INTO upsert",
+                                        Insertion.CONDITIONAL)
+                                .get(name));
+        for (var entry : trace.only(CallSent.class, CallAnswered.class)) {
+            insertion.ifPresent(it -> new Annotation<>(entry, it).attachTo(trace));
+        }
         var route = new Route("app", "db", name);
         int count = new StartWrites(trace, LATE_MILLIS * 1_000_000L).countOf(route);
         boolean isRegular = steps.contains("serve");
@@ -73,7 +86,8 @@ class FirstStartCheckTest {
                 isRegular,
                 Optional.empty(),
                 Optional.of(count),
-                Optional.empty());
+                Optional.empty(),
+                insertion);
     }
 
     @ParameterizedTest
@@ -95,6 +109,10 @@ class FirstStartCheckTest {
                     INSERT INTO a, serve write write,        serve write kill serve write,              uncompared
                     PUT /a/*,      write write,              write kill copy write,                     held
                     PUT /a/*,      write write,              write kill copy,                           stalled
+                    INSERT INTO plain,  write write,         write kill write write,                    stalled
+                    INSERT INTO plain,  write write,         write kill write,                          held
+                    INSERT INTO upsert, write write,         write kill copy write,                     held
+                    INSERT INTO upsert, write write,         write kill copy,                           stalled
                     POST /a,       write write,              write kill write,                          held
                     POST /a,       write write,              write kill copy write,                     uncompared
                     """)

@@ -9,6 +9,7 @@ import io.faultline.model.history.BrokerMessage;
 import io.faultline.model.history.CallDisrupted;
 import io.faultline.model.history.CallDisrupted.Fate;
 import io.faultline.model.history.CallRepeated;
+import io.faultline.model.history.Insertion;
 import io.faultline.model.network.Flow;
 import io.faultline.model.observation.CallObserved;
 import io.faultline.model.runtime.wire.CallReader;
@@ -213,6 +214,10 @@ public final class CallLog {
             recent.remove();
         }
         return sent.entry;
+    }
+
+    void annotate(Trace.Entry entry, Insertion insertion) {
+        new Annotation<>(entry, insertion).attachTo(trace);
     }
 
     /// A scenario may aim at the names that messages have if their broker's protocol is not read.

@@ -133,6 +133,7 @@ final class CallTracker {
             var entry =
                     log.record(
                             new CallSent(from, to, call.name(), call.access()), callee, sequence);
+            call.insertion().ifPresent(it -> log.annotate(entry, it));
             pending.add(new PendingCall(call, entry, bytesWritten, checksum));
             if (call.httpMethod().isPresent() && call.isMessage()) {
                 long offset = bytesWritten;
@@ -164,6 +165,7 @@ final class CallTracker {
                                     reply == Reply.ERROR),
                             caller,
                             sequence);
+            request.call.insertion().ifPresent(it -> log.annotate(entry, it));
             latestReply =
                     request.call.httpMethod().isPresent() && request.call.isMessage()
                             ? Optional.of(new ReplyStart())

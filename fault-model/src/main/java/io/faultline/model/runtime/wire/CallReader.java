@@ -1,6 +1,7 @@
 package io.faultline.model.runtime.wire;
 
 import io.faultline.model.history.BrokerMessage;
+import io.faultline.model.history.Insertion;
 import io.faultline.model.observation.CallObserved.Access;
 
 import java.nio.ByteBuffer;
@@ -42,7 +43,17 @@ public final class CallReader {
             Access access,
             Optional<String> httpMethod,
             Optional<BrokerMessage> message,
-            List<String> writes) {
+            List<String> writes,
+            Optional<Insertion> insertion) {
+        public Call(
+                String name,
+                Access access,
+                Optional<String> httpMethod,
+                Optional<BrokerMessage> message,
+                List<String> writes) {
+            this(name, access, httpMethod, message, writes, Optional.empty());
+        }
+
         public Call(
                 String name,
                 Access access,
@@ -78,7 +89,13 @@ public final class CallReader {
         return requests.stream()
                 .map(this::name)
                 .map(it ->
-                        new Call(shorten(it.name), it.access, it.httpMethod, it.message, it.writes))
+                        new Call(
+                                shorten(it.name),
+                                it.access,
+                                it.httpMethod,
+                                it.message,
+                                it.writes,
+                                it.insertion))
                 .toList();
     }
 
@@ -108,8 +125,16 @@ public final class CallReader {
             isSql = true;
             var shape = new SqlShape(request.sql().get());
             var name = shape.toString();
-            return transaction.classify(
-                    name.isEmpty() ? "empty query" : name, name, shape.statements());
+            var call =
+                    transaction.classify(
+                            name.isEmpty() ? "empty query" : name, name, shape.statements());
+            return new Call(
+                    call.name,
+                    call.access,
+                    call.httpMethod,
+                    call.message,
+                    call.writes,
+                    shape.insertion());
         }
         var words = request.text().split(" ", 3);
         var verb = words[0].toUpperCase(Locale.ROOT);

@@ -1,11 +1,13 @@
 package io.faultline.model.runtime.wire;
 
+import io.faultline.model.history.Insertion;
 import io.faultline.model.runtime.wire.Statement.Action;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,9 +46,18 @@ final class SqlShape {
     /// An identifier with more digits is generated, like the names of savepoints.
     private static final int MAX_DIGITS = 2;
 
+    /// With these words, an insert depends on the rows that exist.
+    private static final Set<String> CONDITIONS =
+            Set.of("CONFLICT", "DUPLICATE", "IGNORE", "WHERE", "EXCEPT");
+
+    /// A text of this length may lack its end, since a character has up to four bytes.
+    private static final int MAX_WHOLE_LENGTH = SqlText.MAX_BYTES / 4;
+
     private final List<String> tokens = new ArrayList<>();
+    private final boolean isWhole;
 
     SqlShape(SqlText sql) {
+        isWhole = sql.text().length() < MAX_WHOLE_LENGTH;
         for (var token : SqlTokenizer.tokensOf(sql)) {
             switch (token.kind()) {
                 case WORD -> addWord(token.text());
@@ -83,6 +94,32 @@ final class SqlShape {
             }
         }
         return statements;
+    }
+
+    /// Unconditional if any of its statements is. Empty without an insert, if its end may be
+    /// missing, and if it removes rows too.
+    Optional<Insertion> insertion() {
+        var found = Optional.<Insertion>empty();
+        boolean isPlain = false;
+        var verb = "";
+        for (int i = 0; isWhole && i <= tokens.size(); i++) {
+            var word = i < tokens.size() ? tokens.get(i).toUpperCase(Locale.ROOT) : ";";
+            if (";".equals(word)) {
+                found = isPlain ? Optional.of(Insertion.UNCONDITIONAL) : found;
+                isPlain = false;
+                verb = "";
+            } else if (verb.isEmpty()) {
+                verb = word;
+                if ("DELETE".equals(verb) || "TRUNCATE".equals(verb) || "DROP".equals(verb)) {
+                    return Optional.empty();
+                }
+                isPlain = "INSERT".equals(verb);
+            } else if (isPlain && CONDITIONS.contains(word)) {
+                isPlain = false;
+                found = found.or(() -> Optional.of(Insertion.CONDITIONAL));
+            }
+        }
+        return found;
     }
 
     /// A rollback to a savepoint ends no transaction, and `START REPLICA` begins none.
