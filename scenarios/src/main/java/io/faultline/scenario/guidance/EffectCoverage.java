@@ -22,7 +22,7 @@ public record EffectCoverage(int episodes, int compared, List<String> gaps) {
                 compared + other.compared,
                 Stream.concat(gaps.stream(), other.gaps.stream())
                         .distinct()
-                        .limit(MAX_GAPS)
+                        .limit(MAX_GAPS + 1) // The last one shows that there are more.
                         .toList());
     }
 
@@ -31,8 +31,10 @@ public record EffectCoverage(int episodes, int compared, List<String> gaps) {
                         Stream.of(
                                 "compared in %s of %s"
                                         .formatted(compared, Quantity.count(episodes, "episode"))),
-                        gaps.stream())
+                        gaps.stream().limit(MAX_GAPS))
                 .map(Printable::sanitize)
-                .collect(Collectors.joining("; "));
+                .collect(
+                        Collectors.joining(
+                                "; ", "", gaps.size() > MAX_GAPS ? "; more was left out" : ""));
     }
 }

@@ -2,6 +2,7 @@ package io.faultline.scenario.guidance;
 
 import io.faultline.model.history.Insertion;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +24,9 @@ enum WriteKind {
 
     OTHER;
 
+    /// With one of these operators, an update may build on the old value.
+    private static final List<String> INCREMENTS = List.of(" + ", " - ", " * ", "|");
+
     static WriteKind of(String call, Optional<Insertion> insertion) {
         if (insertion.isPresent()) {
             return insertion.get() == Insertion.UNCONDITIONAL ? INSERT : OTHER;
@@ -30,6 +34,16 @@ enum WriteKind {
         return switch (call.split(" ", 2)[0].toUpperCase(Locale.ROOT)) {
             case "INSERT" -> INSERT;
             case "POST",
+                    "PATCH",
+                    "CALL",
+                    "DO",
+                    "WITH",
+                    "EVAL",
+                    "EVALSHA",
+                    "DECR",
+                    "DECRBY",
+                    "INCRBYFLOAT",
+                    "HINCRBYFLOAT",
                     "COPY",
                     "LOAD",
                     "PUBLISH",
@@ -43,6 +57,7 @@ enum WriteKind {
                     "ZINCRBY" ->
                     APPEND;
 
+            case "UPDATE" -> INCREMENTS.stream().anyMatch(call::contains) ? APPEND : OTHER;
             case "COMMIT", "END" -> COMMIT;
             case "ROLLBACK", "ABORT" -> call.contains(" ") ? OTHER : ROLLBACK; // or to a savepoint
             case "BEGIN", "START", "CREATE", "ALTER", "DROP", "SET" -> BOUNDARY;

@@ -115,6 +115,9 @@ class FirstStartCheckTest {
                     INSERT INTO upsert, write write,         write kill copy,                           stalled
                     POST /a,       write write,              write kill write,                          held
                     POST /a,       write write,              write kill copy write,                     uncompared
+                    CALL seed,     write write,              write kill copy write,                     uncompared
+                    UPDATE a SET n = n + ?, write write,     write kill copy write,                     uncompared
+                    UPDATE a SET n = ?, write write,         write kill copy write,                     held
                     """)
     void theWritesThatLastAreComparedWithTheRunWithoutFaults(
             String name, String healthy, String struck, String result) {
