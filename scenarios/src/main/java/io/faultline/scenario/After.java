@@ -1,5 +1,6 @@
 package io.faultline.scenario;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.Distribution;
@@ -7,12 +8,15 @@ import io.faultline.model.Definition;
 import io.faultline.model.Setting;
 import io.faultline.model.fault.Episodes;
 import io.faultline.model.fault.FaultPlan.Planned;
+import io.faultline.model.observation.CallObserved.CallSent;
 import io.faultline.model.observation.Observed;
 import io.faultline.report.course.Authority;
 import io.faultline.scenario.format.Inline;
 import io.faultline.scenario.format.Pattern;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -63,16 +67,25 @@ public record After(
                         if (now.compareTo(timing.last()) < 0
                                 && timing.gate().map(Episodes.Gate::tryEnter).orElse(true)) {
                             left--;
-                            react(fault, timing, now);
+                            react(fault, timing, now, what instanceof CallSent);
                         }
                     }
                 };
         Kronos.onObservation(reaction::see);
     }
 
-    private void react(Planned fault, Timing timing, Duration now) {
-        timing.strikeWithin(
-                fault, now.plus(Timing.draw(delay, fault, "delay")), timing.length(fault));
+    /// A call is observed at the start of its thread's step, which may outlast a brief delay. The
+    /// fault must still come later than the call, because only then does an acknowledgement
+    /// survive.
+    private void react(Planned fault, Timing timing, Duration now, boolean isCall) {
+        var drawn = Timing.draw(delay, fault, "delay");
+        var begin = now.plus(drawn);
+        if (isCall && drawn.isPositive()) {
+            var justAfter =
+                    timing.sinceChaos(SimTime.of(Duration.ofNanos(Kronos.currentTime() + 1)));
+            begin = Collections.max(List.of(begin, justAfter));
+        }
+        timing.strikeWithin(fault, begin, timing.length(fault));
     }
 
     @Override

@@ -55,7 +55,7 @@ final class CrashPoints {
     /// Counts a file call. Once the chosen call is reached, this holds until one
     /// [stalls][#stallCall].
     boolean countCallAndCheckDue(long now) {
-        if (stallsNextCall) {
+        if (stallsNextCall || crashes.isHalted(host)) {
             return true;
         }
         long horizon = Math.min(MAX_STALL_NANOS, (now - startedAt) / (LIFETIME_DIVISOR - 1));
@@ -82,6 +82,9 @@ final class CrashPoints {
         if (stallsNextCall) {
             stallsNextCall = false;
             return now;
+        }
+        if (crashes.isHalted(host)) {
+            return now + PlannedCrashes.MAX_HALT_NANOS;
         }
         callsToSkip = NONE;
         return crashTime;

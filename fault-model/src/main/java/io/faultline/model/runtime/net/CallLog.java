@@ -89,7 +89,9 @@ public final class CallLog {
     private record Content(NodeId caller, String call, long checksum) {}
 
     /// @param sequence the TCP sequence number of its first byte
-    private record Transmission(Trace.Entry entry, TcpConnection receiver, long sequence) {}
+    /// @param nanos when it was sent; its entry has the start of the thread's step
+    private record Transmission(
+            Trace.Entry entry, TcpConnection receiver, long sequence, long nanos) {}
 
     /// @param held the end whose incoming segments it holds back, once it has struck
     private record Trap(
@@ -200,7 +202,7 @@ public final class CallLog {
     Trace.Entry record(CallObserved call, TcpConnection receiver, long sequence) {
         int index = trace.size();
         Kronos.observe(call);
-        var sent = new Transmission(trace.get(index), receiver, sequence);
+        var sent = new Transmission(trace.get(index), receiver, sequence, Kronos.currentTime());
         for (var trap : List.copyOf(traps)) {
             if (catches(trap, sent)) {
                 traps.remove(trap);
@@ -244,7 +246,7 @@ public final class CallLog {
     void onHostDown(NodeId host) {
         redeliveries.onHostDown(host);
         for (var sent : recent.reversed()) {
-            if (sent.entry.time().nanos() >= Kronos.currentTime()
+            if (sent.nanos >= Kronos.currentTime()
                     && ((CallObserved) sent.entry.what()).from().equals(host)
                     && Annotation.at(trace, sent.entry.index(), BrokerMessage.class)
                             .filter(it -> it.role() == BrokerMessage.Role.ACKNOWLEDGEMENT)

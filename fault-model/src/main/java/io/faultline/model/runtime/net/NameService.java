@@ -7,6 +7,7 @@ import io.faultline.model.Kind;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.PlannedCrashes;
 import io.faultline.model.fault.ErrorReply;
 import io.faultline.model.fault.ProgramNetwork;
 import io.faultline.model.history.AttemptSeries;
@@ -42,6 +43,7 @@ public final class NameService implements ProgramNetwork {
 
     private final List<Node> nodes;
     private final Network network;
+    private final PlannedCrashes crashes;
     private final Map<String, Node> nodesByName = new HashMap<>(); // looked up, never iterated
     private final Map<Integer, NetworkStack> stacks = new HashMap<>(); // by node index
 
@@ -65,7 +67,8 @@ public final class NameService implements ProgramNetwork {
     private Optional<ErrorRules> errorRules = Optional.empty();
 
     /// @param nodes in order of their positions in the cluster
-    public NameService(List<Node> nodes, Network network) {
+    public NameService(List<Node> nodes, Network network, PlannedCrashes crashes) {
+        this.crashes = crashes;
         this.nodes = nodes;
         this.network = network;
         nodes.forEach(node -> nodesByName.put(node.id().name(), node));
@@ -75,10 +78,11 @@ public final class NameService implements ProgramNetwork {
 
     /// Returns the instance of a run.
     public static NameService of(World world) {
+        var crashes = world.shared(PlannedCrashes.class, PlannedCrashes::new);
         return (NameService)
                 world.shared(
                         ProgramNetwork.class,
-                        () -> new NameService(world.nodes(), world.network()));
+                        () -> new NameService(world.nodes(), world.network(), crashes));
     }
 
     /// Returns the network stack of a node.
@@ -238,6 +242,10 @@ public final class NameService implements ProgramNetwork {
         if (errorRules.isEmpty()) {
             errorRules = Optional.of(new ErrorRules());
         }
+    }
+
+    PlannedCrashes plannedCrashes() {
+        return crashes;
     }
 
     Optional<ErrorRules> errorRules() {

@@ -14,6 +14,7 @@ import io.faultline.model.Turn;
 import io.faultline.model.cluster.ColocatedEndpoint;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.PlannedCrashes;
 import io.faultline.model.history.AttemptSeries;
 import io.faultline.model.network.DnsClient;
 import io.faultline.model.network.Endpoint;
@@ -229,6 +230,32 @@ public class NetworkStack implements Endpoint, Sockets {
     /// False from the moment at which a fault crashes or kills the node.
     boolean canRunPrograms() {
         return node.isUp();
+    }
+
+    /// Lets a kill or crash that is aimed just after this instant come before the host's next
+    /// action.
+    void haltIfCrashFollows() {
+        names.plannedCrashes().haltIfImminent(node, Kronos.currentTime());
+    }
+
+    /// A budget may still refuse the crash. The bytes that the halt has dropped must not leave a
+    /// gap in a stream that goes on.
+    void scheduleResetIfSpared(TcpConnection connection) {
+        Kronos.after(
+                PlannedCrashes.MAX_HALT_NANOS + 1,
+                Turn.FAULT.ofNobody(),
+                () -> this.resetIfSpared(connection));
+    }
+
+    @Event
+    void resetIfSpared(TcpConnection connection) {
+        if (has(connection) && !connection.isOrphan()) {
+            connection.abort();
+        }
+    }
+
+    boolean isHalted() {
+        return names.plannedCrashes().isHalted(node);
     }
 
     void onHostDown() {

@@ -287,6 +287,10 @@ final class TcpConnection implements PortTable.Holder {
         if (count <= 0) {
             return 0;
         }
+        if (stack.isHalted()) {
+            stack.scheduleResetIfSpared(this);
+            return count; // The program counts as dead already.
+        }
         if (receivedSegments > 0
                 && Kronos.currentTime() - lastDataReceivedAt < DELAYED_ACK_TIMEOUT) {
             isPingPongMode = true;
@@ -305,6 +309,14 @@ final class TcpConnection implements PortTable.Holder {
         httpCalls.ifPresent(it -> it.onWrite(bytes));
         sender.enqueue(bytes);
         return count;
+    }
+
+    boolean isOrphan() {
+        return isOrphan;
+    }
+
+    NetworkStack stack() {
+        return stack;
     }
 
     long nextWriteSequence() {

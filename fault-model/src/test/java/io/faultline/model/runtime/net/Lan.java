@@ -8,6 +8,7 @@ import io.faultline.model.Bytes;
 import io.faultline.model.Probability;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
+import io.faultline.model.cluster.PlannedCrashes;
 import io.faultline.model.fault.Fault;
 
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,8 @@ final class Lan {
         run.simulation()
                 .within(() -> {
                     var nodes = run.world().members();
-                    nameService = new NameService(nodes, run.world().network());
+                    nameService =
+                            new NameService(nodes, run.world().network(), new PlannedCrashes());
                     nodes.forEach(node -> this.machines.add(nameService.stack(node)));
                 });
     }
