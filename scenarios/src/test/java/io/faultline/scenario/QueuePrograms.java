@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /// A `broker` that delivers a job each second in the protocol of JetStream until it is
 /// acknowledged, a `worker` that prints the jobs, and a `publisher` that repeats a job until the
 /// broker has confirmed it. A `slow` worker takes a while before it acknowledges a job, a `hasty`
-/// one after that, and a `silent` one acknowledges nothing. A second argument is the broker's
-/// `ack_wait` in seconds, and a third the settings of the consumer.
+/// one after that, and a `silent` one acknowledges nothing. Right after it has acknowledged a job,
+/// an `eager` one publishes it and a `filing` one writes it to a file. A second argument is the
+/// broker's `ack_wait` in seconds, and a third the settings of the consumer.
 public final class QueuePrograms {
     private static final int PORT = 4222;
 
@@ -58,6 +61,13 @@ public final class QueuePrograms {
         for (var line = in.readLine(); line != null; line = in.readLine()) {
             var job = "job " + in.readLine();
             var ack = "PUB " + line.split(" ")[3] + " 4\r\n+ACK\r\n";
+            compute();
+            if ("eager".equals(kind) || "filing".equals(kind)) {
+                send(socket, ack);
+                compute();
+                store(kind, job, socket);
+                continue;
+            }
             if ("hasty".equals(kind)) {
                 send(socket, ack);
                 Thread.sleep(20); // virtual time
@@ -69,6 +79,24 @@ public final class QueuePrograms {
             if ("slow".equals(kind) || "worker".equals(kind)) {
                 send(socket, ack);
             }
+        }
+    }
+
+    /// Real clients read the clock often, which takes a few microseconds within one step.
+    private static void compute() {
+        long end = System.nanoTime() + 3000;
+        long now;
+        do {
+            now = System.nanoTime();
+        } while (now < end);
+    }
+
+    private static void store(String kind, String job, Socket socket) throws IOException {
+        if ("filing".equals(kind)) {
+            Files.writeString(Path.of("done"), job);
+            System.out.println("stored " + job);
+        } else {
+            send(socket, "PUB done " + job.length() + "\r\n" + job + "\r\n");
         }
     }
 
@@ -92,6 +120,8 @@ public final class QueuePrograms {
                 } else if (line.startsWith("PUB jobs")) {
                     System.out.println("stored " + in.readLine());
                     send(socket, "MSG _INBOX.a.1 1 2\r\n{}\r\n");
+                } else if (line.startsWith("PUB done")) {
+                    System.out.println("stored " + in.readLine());
                 } else if (line.startsWith("PUB $JS.API")) {
                     var info =
                             """

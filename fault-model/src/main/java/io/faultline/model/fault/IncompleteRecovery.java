@@ -13,7 +13,7 @@ import java.util.Optional;
 ///
 /// @param calls regular calls that have not succeeded again
 /// @param servers restarted hosts that have opened no port
-/// @param dueDeliveries those that were not acknowledged, and have not been repeated
+/// @param dueDeliveries those that a broker must or may still repeat
 public record IncompleteRecovery(
         int episode, List<Activity> calls, List<String> servers, List<CallObserved> dueDeliveries) {
 
@@ -37,7 +37,7 @@ public record IncompleteRecovery(
 
         if (calls.isEmpty()) {
             var due = dueDeliveries.getLast();
-            return "%s did not repeat a '%s' that %s had not acknowledged (its timeout may outlast the run)"
+            return "%s may still repeat a '%s' to %s (its timeout may outlast the run)"
                     .formatted(due.from(), due.call(), due.to());
         }
         var last = calls.getLast();

@@ -171,7 +171,8 @@ final class RecoveryWatch {
     }
 
     List<CallObserved> dueRedeliveries() {
-        return DueRedeliveries.in(Simulation.current("an episode").trace(), settledAt);
+        return DueRedeliveries.in(
+                Simulation.current("an episode").trace(), settledAt, Kronos.currentTime());
     }
 
     long settledAt() {

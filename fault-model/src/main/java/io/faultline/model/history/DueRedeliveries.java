@@ -6,16 +6,22 @@ import io.faultline.model.observation.CallObserved;
 
 import java.util.List;
 
-/// Annotates a trace with the deliveries whose consumers died or lost their connections before an
-/// acknowledgement arrived. The broker repeats them after a timeout, while all else seems to work.
+/// Annotates a trace with the deliveries whose acknowledgements a fault has prevented, or may have
+/// undone. The broker repeats them after a timeout, while all else seems to work.
 public record DueRedeliveries(List<Delivery> deliveries) {
-    public record Delivery(CallObserved call, long nanos) {}
+    /// @param untilNanos from when on it can no longer be repeated
+    public record Delivery(CallObserved call, long nanos, long untilNanos) {
+        /// One that is awaited until it is repeated.
+        public Delivery(CallObserved call, long nanos) {
+            this(call, nanos, Long.MAX_VALUE);
+        }
+    }
 
     /// @param faultsEnd a later delivery does not count, because no fault has interrupted it
-    public static List<CallObserved> in(Trace trace, long faultsEnd) {
+    public static List<CallObserved> in(Trace trace, long faultsEnd, long now) {
         return Annotation.at(trace, 0, DueRedeliveries.class).stream()
                 .flatMap(it -> it.deliveries.stream())
-                .filter(it -> it.nanos <= faultsEnd)
+                .filter(it -> it.nanos <= faultsEnd && now < it.untilNanos)
                 .map(Delivery::call)
                 .toList();
     }

@@ -18,6 +18,7 @@ import io.faultline.model.effect.MismatchLog;
 import io.faultline.model.effect.MismatchLog.Context;
 import io.faultline.model.history.ClientReadiness;
 import io.faultline.model.history.ClientTraffic;
+import io.faultline.model.history.DueRedeliveries;
 import io.faultline.model.history.TestPauses;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.NodeCrashed;
@@ -52,6 +53,9 @@ public class EffectComparison {
     /// pass counts twice.
     private static final int MAX_IDLE_RUNS = 8;
 
+    /// A redelivery that is due may never come.
+    private static final long MAX_REDELIVERY_NANOS = Duration.ofMinutes(3).toNanos();
+
     private final World world;
     private final ClientPrograms programs;
     private final Map<NodeId, TestLoop> tests;
@@ -72,6 +76,10 @@ public class EffectComparison {
     private int turns;
     private int intactRunsInRow;
     private int idleRuns;
+
+    /// When a turn last began while a broker could still repeat a message; negative if none has.
+    private long redeliveryAwaitedAt = -1;
+
     private long roundNanos;
 
     EffectComparison(
@@ -174,6 +182,10 @@ public class EffectComparison {
         recordPause(pausedSince);
         long now = Kronos.currentTime();
         turnStarts.add(now);
+        if (awaitsRedelivery(now)) {
+            redeliveryAwaitedAt = now;
+            idleRuns = 0;
+        }
         if (turnStarts.size() > tests.size() + 1) {
             turnStarts.remove();
         }
@@ -188,6 +200,12 @@ public class EffectComparison {
         var test = List.copyOf(tests.keySet()).get(turns++ % tests.size());
         run = Optional.of(new SteppedRun(world.node(test), context, this));
         tests.get(test).setWaitingForTurn(false);
+    }
+
+    private boolean awaitsRedelivery(long now) {
+        long faultsEnd = faults.lastActiveAt(now);
+        return now - faultsEnd < MAX_REDELIVERY_NANOS
+                && !DueRedeliveries.in(trace, faultsEnd, now).isEmpty();
     }
 
     private void endTurn(SteppedRun ended, boolean hasPassed) {
@@ -345,7 +363,8 @@ public class EffectComparison {
                 && idleRuns < MAX_IDLE_RUNS * tests.size()
                 && (areEpisodesWaiting
                         || !isReady()
-                        || faults.lastActiveAt(0) >= turnStarts.element());
+                        || Math.max(faults.lastActiveAt(0), redeliveryAwaitedAt)
+                                >= turnStarts.element());
     }
 
     /// How long it takes for each call of the tests to recur; empty if they run freely.

@@ -103,7 +103,7 @@ final class ProgramJudge extends HostJudge {
     private static List<CallObserved> dueRedeliveries(FinishedRun run) {
         long faultsEnd =
                 run.timeline().faults().stream().mapToLong(FaultPeriod::to).max().orElse(-1);
-        return DueRedeliveries.in(run.trace(), faultsEnd);
+        return DueRedeliveries.in(run.trace(), faultsEnd, run.endTime().nanos());
     }
 
     private static Judgement neverRedelivered(CallObserved due) {
@@ -111,9 +111,9 @@ final class ProgramJudge extends HostJudge {
                 CheckKind.REDELIVERY.idWithoutKey(),
                 Concern.COVERAGE,
                 Answer.INCONCLUSIVE,
-                ("%s got no acknowledgement of a '%s' from %s, but did not redeliver that message"
-                                + " before the run ended; make 'quiet' longer than the consumer's"
-                                + " AckWait or heartbeat timeout")
+                ("the run ended while %s could still repeat a '%s' to %s, because a fault may have"
+                     + " prevented or undone its acknowledgement; make 'quiet' longer than the"
+                     + " consumer's AckWait, heartbeat timeout or session timeout")
                         .formatted(due.from(), Printable.sanitize(due.call()), due.to()));
     }
 

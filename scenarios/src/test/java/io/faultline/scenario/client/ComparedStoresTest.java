@@ -4,10 +4,13 @@ import static io.faultline.scenario.InlineRuns.judgement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.kernel.Annotation;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.ActualPhases;
 import io.faultline.scenario.InlineRuns;
+import io.faultline.scenario.QueuePrograms;
 import io.faultline.scenario.ServerScenarios;
 import io.faultline.scenario.service.ServiceKind;
 
@@ -197,6 +200,32 @@ class ComparedStoresTest {
 
         assertThat(failedChecks(runWithFaults(programs, "", fault.formatted(lostCall))))
                 .isEqualTo(Stream.ofNullable(failedCheck).toList());
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @CsvSource({"90, true", "1, false"})
+    void theComparisonGoesOnUntilARedelivery(int ackWait, boolean isLong) {
+        var queue = QueuePrograms.class.getName();
+        var programs =
+                program("shop", SHOP, "", SEND_MAIL)
+                        + program("mail", MAIL, "", "409", "{}")
+                        + program("broker", queue, "", "broker", String.valueOf(ackWait))
+                        + program("worker", queue, "", "worker");
+
+        var result =
+                runWithFaults(
+                        programs,
+                        "",
+                        "{ episode: 1, after: { call-sent: { call: ack jobs } }, for: 1s, kill: {"
+                                + " nodes: [worker] } }");
+
+        var phases = Annotation.in(result.trace(), ActualPhases.class).getFirst().value();
+        var afterFault =
+                phases.warmup()
+                        .plus(phases.chaos())
+                        .minusNanos(result.timeline().faults().getFirst().to());
+        assertThat(afterFault.toSeconds() >= 90).as(afterFault.toString()).isEqualTo(isLong);
     }
 
     private static Result runWithRedis(String server, String... calls) {

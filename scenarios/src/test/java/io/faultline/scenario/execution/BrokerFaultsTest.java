@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.model.fault.IncompleteRecovery;
 import io.faultline.model.history.AttemptSeries.Outcome;
 import io.faultline.model.observation.ProgramObserved.Printed;
-import io.faultline.model.runtime.wire.CallReader;
 import io.faultline.report.Result;
 import io.faultline.report.sequence.StruckCall;
 import io.faultline.report.verdict.CheckKind;
@@ -145,13 +144,56 @@ class BrokerFaultsTest {
         assertThat(printed(result)).startsWith(firstJob).doesNotHaveDuplicates();
     }
 
-    @Test
-    void aScenarioThatUsesTheNameOfAnUnreadMessageStillStrikesIt() {
-        var result = run("publisher", "5ms", "{ at: 0s, lost-reply: { call: PUB } }");
+    @ParameterizedTest
+    @CsvSource({
+        "eager, 0ms, 1us, 2",
+        "eager, 5ms, 1us, 2",
+        "eager, 0ms, 1ms, 1",
+        "filing, 0ms, 1us, 2",
+        "filing, 0ms, 100ms, 1"
+    })
+    void aKillJustAfterAnAcknowledgementPrecedesWorkThatFollowsAtOnce(
+            String worker, String latency, String delay, int firstStored) {
+        var result =
+                run(
+                        worker,
+                        latency,
+                        "{ after: { call-sent: { call: ack jobs }, delay: %s }, for: 1s, kill: { nodes: [%s] } }"
+                                .formatted(delay, worker));
 
-        assertThat(struckCalls(result)).singleElement().asString().contains("PUB");
-        assertThat(CallReader.namesMessageOfBroker("port 5672, later call", 5672)).isTrue();
-        assertThat(CallReader.namesMessageOfBroker("port 443, call 2", 5672)).isFalse();
+        assertThat(printed(result)).startsWith("stored job " + firstStored);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, false", "600, true"})
+    void aRunGoesOnWhileARestartedBrokerMayHaveForgottenAnAcknowledgement(
+            int ackWait, boolean isInconclusive) {
+        var config = EXPLICIT + ",\"ack_wait\":" + Duration.ofSeconds(ackWait).toNanos();
+
+        var result =
+                run("slow", "5ms", "{ at: 2s, for: 300ms, kill: { nodes: [broker] } }", 1, config);
+
+        assertThat(result.trace().get(result.trace().size() - 1).time().nanos())
+                .isGreaterThan(Duration.ofSeconds(22).toNanos());
+        assertThat(missesRedelivery(result)).isEqualTo(isInconclusive);
+    }
+
+    @Test
+    void theNextEpisodeWaitsWhileARestartedBrokerMayRepeatAMessage() {
+        var faults =
+                "{ episode: 1, at: 2s, for: 300ms, kill: { nodes: [%s] } }, { episode: 2, at: 2s,"
+                        + " for: 1s, pause: { nodes: [worker] } }";
+
+        assertThat(run("worker", "5ms", faults.formatted("broker")).timeline().faults()).hasSize(1);
+        assertThat(run("worker", "5ms", faults.formatted("worker")).timeline().faults()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUB, publisher", "SUB, worker"})
+    void aScenarioThatUsesTheNameOfAnUnreadMessageStillStrikesIt(String name, String client) {
+        var result = run(client, "5ms", "{ at: 0s, lost-request: { call: %s } }".formatted(name));
+
+        assertThat(struckCalls(result)).singleElement().asString().contains(name);
     }
 
     @Test

@@ -3,12 +3,14 @@ package io.faultline.model.runtime.net;
 import io.faultline.kernel.Trace;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.history.BrokerMessage;
 import io.faultline.model.history.DueRedeliveries.Delivery;
 import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.CallObserved.CallSent;
 import io.faultline.model.runtime.wire.BrokerReader;
 import io.faultline.model.runtime.wire.BrokerRequest;
 import io.faultline.model.runtime.wire.CallReader.Call;
+import io.faultline.model.runtime.wire.GroupRequest;
 import io.faultline.model.runtime.wire.StreamMessage;
 
 import java.util.ArrayDeque;
@@ -20,12 +22,15 @@ import java.util.Optional;
 
 /// Records the messages on one connection to a broker as calls.
 final class BrokerCalls implements BrokerReader.Listener {
+    private static final long NONE = -1;
+
     private final CallLog log;
+    private final NetworkStack clientStack;
     private final NodeId client;
     private final NodeId broker;
     private final BrokerReader reader;
     private final int port;
-    private final boolean isEnabled;
+
     private final Map<BrokerRequest, Trace.Entry> pending = new LinkedHashMap<>();
 
     /// The messages without a reply that the broker has not read yet.
@@ -33,6 +38,10 @@ final class BrokerCalls implements BrokerReader.Listener {
 
     private final Deque<UnreadAcknowledgement> unreadAcknowledgements = new ArrayDeque<>();
     private boolean hasDelivered;
+
+    /// How many bytes the client had written before its latest acknowledgement, while that is
+    /// unread.
+    private long acknowledgementOffset = NONE;
 
     // Of the write that is being read.
     private TcpConnection receiver;
@@ -46,32 +55,34 @@ final class BrokerCalls implements BrokerReader.Listener {
 
     private record UnreadAcknowledgement(StreamMessage message, long offset) {}
 
-    BrokerCalls(CallLog log, NodeId client, NodeId broker, int port) {
+    BrokerCalls(CallLog log, NetworkStack clientStack, NodeId client, NodeId broker, int port) {
         this.port = port;
-        isEnabled = log.readsBrokerAt(port);
+
         this.log = log;
+        this.clientStack = clientStack;
         this.client = client;
         this.broker = broker;
         reader = new BrokerReader(log.destinations(), this);
+        if (!log.readsBrokerAt(port)) {
+            reader.giveUp();
+        }
     }
 
     /// @return false if the connection has another protocol
     boolean onClientWrite(byte[] bytes, TcpConnection brokerEnd, long firstSequence) {
-        if (!isEnabled) {
-            return false;
-        }
         receiver = brokerEnd;
         sequence = firstSequence;
+        boolean wasUnderstood = reader.understands();
         reader.readClient(bytes);
+        if (!wasUnderstood && reader.understands()) {
+            log.redeliveries().onConnected(client, broker);
+        }
         bytesWritten += bytes.length;
         return reader.understands();
     }
 
     /// @return false if the connection has another protocol
     boolean onBrokerWrite(byte[] bytes, TcpConnection clientEnd, long firstSequence) {
-        if (!isEnabled) {
-            return false;
-        }
         receiver = clientEnd;
         sequence = firstSequence;
         reader.readBroker(bytes);
@@ -80,6 +91,12 @@ final class BrokerCalls implements BrokerReader.Listener {
 
     void onBrokerRead(int count) {
         bytesRead += count;
+        if (acknowledgementOffset != NONE && acknowledgementOffset < bytesRead) {
+            acknowledgementOffset = NONE;
+            if (!reservesMessages()) {
+                log.redeliveries().onReleased(this);
+            }
+        }
         while (!unreadAcknowledgements.isEmpty()
                 && unreadAcknowledgements.element().offset < bytesRead) {
             log.redeliveries().onAcknowledged(unreadAcknowledgements.remove().message);
@@ -104,11 +121,17 @@ final class BrokerCalls implements BrokerReader.Listener {
                     log.redeliveries().onAcknowledgementSent(it);
                     unreadAcknowledgements.add(new UnreadAcknowledgement(it, bytesWritten));
                 });
-        if (request.call().isEmpty() || !log.isRecording()) {
+        if (request.is(BrokerMessage.Role.ACKNOWLEDGEMENT)) {
+            acknowledgementOffset = bytesWritten;
+        }
+        if (!isRecorded(request)) {
             return;
         }
         var call = request.call().orElseThrow();
         var entry = record(client, broker, request);
+        if (request.is(BrokerMessage.Role.ACKNOWLEDGEMENT)) {
+            clientStack.haltIfCrashFollows(); // before work that follows at once
+        }
         if (request.waits() == BrokerRequest.Wait.NOT_AT_ALL) {
             unread.add(new Unread(call, bytesWritten));
             recordContent(request, List.of(entry));
@@ -117,9 +140,18 @@ final class BrokerCalls implements BrokerReader.Listener {
         }
     }
 
+    private boolean isRecorded(BrokerRequest request) {
+        return log.isRecording() && request.call().isPresent();
+    }
+
+    @Override
+    public void onGroupRequest(GroupRequest request) {
+        log.redeliveries().groups().onRequest(client, request, this);
+    }
+
     @Override
     public void onReply(BrokerRequest request, boolean isError) {
-        if (request.call().isEmpty() || !log.isRecording()) {
+        if (!isRecorded(request)) {
             return;
         }
         var call = request.call().orElseThrow();
@@ -158,13 +190,16 @@ final class BrokerCalls implements BrokerReader.Listener {
         delivery.streamMessage()
                 .ifPresent(it ->
                         log.redeliveries().onDelivery(it, sent, this, receiver.awaits(sequence)));
-        if (reservesMessages()) {
+        if (reader.reservesMessages()) {
             log.redeliveries().onReserved(sent, this);
+        } else if (reader.hasGroups()) {
+            log.redeliveries().groups().onDelivery(sent);
         }
     }
 
+    /// An acknowledgement that the broker has not read may be lost with its sender.
     boolean reservesMessages() {
-        return reader.reservesMessages();
+        return reader.reservesMessages() || acknowledgementOffset != NONE;
     }
 
     void onBrokerClose() {
@@ -174,6 +209,9 @@ final class BrokerCalls implements BrokerReader.Listener {
     }
 
     void onClientClose() {
+        if (reader.hasGroups()) {
+            log.redeliveries().groups().onClientClose(this);
+        }
         if (hasDelivered) {
             log.redeliveries().onClose(this, false);
         }

@@ -50,7 +50,7 @@ final class CallTracker {
         this.from = from;
         this.to = to;
         this.reader = reader;
-        messages = new BrokerCalls(log, from, to, reader.port());
+        messages = new BrokerCalls(log, caller.stack(), from, to, reader.port());
     }
 
     void setCallee(TcpConnection callee) {

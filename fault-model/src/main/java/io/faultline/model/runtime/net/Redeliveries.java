@@ -9,18 +9,22 @@ import io.faultline.model.runtime.wire.Destinations;
 import io.faultline.model.runtime.wire.StreamMessage;
 import io.faultline.model.runtime.wire.StreamMessage.Consumer;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// Keeps the [DueRedeliveries] of a run up to date. JetStream repeats a delivery after `AckWait`,
 /// and an AMQP broker once it notices that the consumer is gone.
 final class Redeliveries {
     private final Trace trace;
     private final Destinations destinations;
+    private final ConsumerGroups groups = new ConsumerGroups(this::annotate);
+    private final UnstoredAcknowledgements unstored = new UnstoredAcknowledgements(this::annotate);
 
     // Of JetStream. A message is in at most one of these.
     private final Map<Position, Open> unacknowledged = new LinkedHashMap<>();
@@ -44,6 +48,14 @@ final class Redeliveries {
     Redeliveries(Trace trace, Destinations destinations) {
         this.trace = trace;
         this.destinations = destinations;
+    }
+
+    ConsumerGroups groups() {
+        return groups;
+    }
+
+    void onConnected(NodeId client, NodeId broker) {
+        unstored.onConnected(client, broker);
     }
 
     private ConsumerPolicy policyOf(Consumer consumer) {
@@ -90,7 +102,18 @@ final class Redeliveries {
     /// The broker has read it.
     void onAcknowledged(StreamMessage message) {
         int dueBefore = due.size();
-        if (policyOf(message.consumer()).isCumulative()) {
+        var position = new Position(message);
+        var policy = policyOf(message.consumer());
+        var open = unacknowledged.remove(position);
+        var delivery = open == null ? due.get(position) : open.delivery;
+        if (delivery != null) {
+            unstored.add(delivery, policy.ackWait());
+        }
+        if (message.isRefused()) {
+            if (delivery != null) {
+                due.put(position, delivery);
+            }
+        } else if (policy.isCumulative()) {
             Predicate<Position> isCovered =
                     it ->
                             it.consumer.equals(message.consumer())
@@ -98,8 +121,7 @@ final class Redeliveries {
             unacknowledged.keySet().removeIf(isCovered);
             due.keySet().removeIf(isCovered);
         } else {
-            unacknowledged.remove(new Position(message));
-            due.remove(new Position(message));
+            due.remove(position);
         }
         if (due.size() != dueBefore) {
             annotate();
@@ -109,6 +131,14 @@ final class Redeliveries {
     /// A delivery that no other consumer gets while its connection is open.
     void onReserved(Delivery delivery, BrokerCalls connection) {
         reserving.put(connection, delivery);
+        unstored.add(delivery, Duration.ZERO);
+    }
+
+    /// The broker has read the acknowledgements of all such deliveries.
+    void onReleased(BrokerCalls connection) {
+        if (abandoned.remove(connection) != null) {
+            annotate();
+        }
     }
 
     void onClose(BrokerCalls connection, boolean isByBroker) {
@@ -120,6 +150,8 @@ final class Redeliveries {
     }
 
     void onHostDown(NodeId host) {
+        groups.onHostDown(host);
+        unstored.onHostDown(host);
         if (unacknowledged.isEmpty() && reserving.isEmpty()) {
             return;
         }
@@ -148,8 +180,11 @@ final class Redeliveries {
                 due.entrySet().stream()
                         .filter(it -> needsAcknowledgements(it.getKey().consumer))
                         .map(Map.Entry::getValue);
-        new DueRedeliveries(Stream.concat(ofStreams, abandoned.values().stream()).toList())
-                .attachTo(trace);
+        var deliveries = new ArrayList<>(ofStreams.toList());
+        deliveries.addAll(abandoned.values());
+        groups.windows().forEach(it -> deliveries.add(it.toDelivery()));
+        unstored.windows().forEach(it -> deliveries.add(it.toDelivery()));
+        new DueRedeliveries(List.copyOf(deliveries)).attachTo(trace);
     }
 
     private boolean needsAcknowledgements(Consumer consumer) {

@@ -27,6 +27,9 @@ public final class BrokerReader {
 
         /// The broker has sent it.
         void onDelivery(BrokerRequest delivery);
+
+        /// The client has sent it. [#onRequest] follows.
+        default void onGroupRequest(GroupRequest request) {}
     }
 
     /// Each method consumes one frame, or returns false if that is incomplete. It throws an
@@ -81,6 +84,11 @@ public final class BrokerReader {
     /// this connection, as in AMQP.
     public boolean reservesMessages() {
         return protocol instanceof AmqpReader amqp && amqp.hasUnacknowledged();
+    }
+
+    /// Whether a group decides which consumer gets a message, as in Kafka.
+    public boolean hasGroups() {
+        return protocol instanceof KafkaReader;
     }
 
     public void readClient(byte[] bytes) {
@@ -138,7 +146,8 @@ public final class BrokerReader {
         }
     }
 
-    private void giveUp() {
+    /// Ignores all further bytes.
+    public void giveUp() {
         isOtherProtocol = true;
         protocol = null;
         fromClient = null;

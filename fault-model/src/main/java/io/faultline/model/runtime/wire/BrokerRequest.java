@@ -79,6 +79,10 @@ public final class BrokerRequest {
         return call;
     }
 
+    public boolean is(Role role) {
+        return call.flatMap(Call::message).filter(it -> it.role() == role).isPresent();
+    }
+
     public Wait waits() {
         return wait;
     }

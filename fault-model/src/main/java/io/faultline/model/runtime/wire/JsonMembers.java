@@ -4,7 +4,8 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Reads the scalars of a JSON object.
+/// Reads the scalars of a JSON object. This module has no JSON library, and the reader runs in the
+/// threads of simulated programs, where none may be loaded.
 final class JsonMembers {
     private static final String DELIMITERS = "{}[]:, \t\r\n";
 

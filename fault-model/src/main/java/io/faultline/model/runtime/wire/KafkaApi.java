@@ -8,15 +8,19 @@ enum KafkaApi {
     FETCH(1, 12, 18),
     METADATA(3, 9, 13),
     OFFSET_COMMIT(8, 8, 10),
-    /// This and the next wait for the other members of a group.
-    JOIN_GROUP(11),
+    OFFSET_FETCH(9, 6, 10),
+    JOIN_GROUP(11, 6, 9),
+    HEARTBEAT(12, 4, 4),
+    LEAVE_GROUP(13, 4, 5),
     SYNC_GROUP(14),
     API_VERSIONS(18),
     END_TXN(26, 3, 5),
     TXN_OFFSET_COMMIT(28, 3, 5),
+    CONSUMER_GROUP_HEARTBEAT(68, 0, 1),
     /// The messages of share groups are not understood.
     SHARE_FETCH(78),
     SHARE_ACKNOWLEDGE(79),
+    STREAMS_GROUP_HEARTBEAT(88, 0, 0),
     OTHER(-1);
 
     private static final List<KafkaApi> ALL = List.of(values());

@@ -149,10 +149,19 @@ final class KafkaReader implements BrokerReader.Protocol {
                                     learnTopics(header.fieldsOf(response));
                                 }
                             });
-            case JOIN_GROUP, SYNC_GROUP ->
-                    send(header, BrokerRequest.housekeeping(Wait.IDLY), _ -> {});
-            case API_VERSIONS, OTHER ->
-                    send(header, BrokerRequest.housekeeping(promptWait()), _ -> {});
+            case OFFSET_FETCH,
+                    JOIN_GROUP,
+                    HEARTBEAT,
+                    LEAVE_GROUP,
+                    CONSUMER_GROUP_HEARTBEAT,
+                    STREAMS_GROUP_HEARTBEAT -> {
+                if (isReadable) {
+                    KafkaGroups.read(header.api, header.fieldsOf(frame))
+                            .forEach(listener::onGroupRequest);
+                }
+                sendHousekeeping(header);
+            }
+            case SYNC_GROUP, API_VERSIONS, OTHER -> sendHousekeeping(header);
             case KafkaApi _ when !isReadable -> {
                 var name = "Kafka request " + key;
                 send(
@@ -164,6 +173,15 @@ final class KafkaReader implements BrokerReader.Protocol {
             case END_TXN -> endTransaction(header, header.fieldsOf(frame));
             default -> commitOffsets(header, header.fieldsOf(frame));
         }
+    }
+
+    private void sendHousekeeping(Header header) {
+        boolean awaitsOtherMembers =
+                header.api == KafkaApi.JOIN_GROUP || header.api == KafkaApi.SYNC_GROUP;
+        send(
+                header,
+                BrokerRequest.housekeeping(awaitsOtherMembers ? Wait.IDLY : promptWait()),
+                _ -> {});
     }
 
     /// A request behind a long poll waits as long as that.
@@ -334,7 +352,7 @@ final class KafkaReader implements BrokerReader.Protocol {
             });
         });
         if (calls.isEmpty()) {
-            send(header, BrokerRequest.housekeeping(wait), _ -> {});
+            sendHousekeeping(header);
             return;
         }
         sendAll(

@@ -86,6 +86,7 @@ final class NatsReader implements BrokerReader.Protocol {
             end++;
         }
         if (end == bytes.limit()) {
+            BrokerReader.checkSize(bytes.remaining());
             return Optional.empty();
         }
         var rest = bytes.duplicate();

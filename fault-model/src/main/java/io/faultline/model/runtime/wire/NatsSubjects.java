@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.zip.CRC32C;
 
-/// Tells from their subjects what the messages on one connection to NATS mean. JetStream has no
-/// operations of its own.
+/// Tells from their subjects what the messages on one connection to NATS mean. JetStream adds no
+/// operations to the protocol.
 final class NatsSubjects {
     /// `$JS.ACK.stream.consumer` and five numbers. The longer form has a domain and an account
     /// before the stream.
@@ -57,7 +57,7 @@ final class NatsSubjects {
         var wait = hasReply ? Wait.BRIEFLY : Wait.NOT_AT_ALL;
         var tokens = tokensOf(subject);
         if (isAck(subject)) {
-            return acknowledgement(streamOf(tokens), wait, payload).about(messageOf(tokens));
+            return acknowledgement(tokens, wait, payload);
         }
         if (subject.startsWith("$JS.")) {
             return apiRequest(tokens.subList(tokens.indexOf("API") + 1, tokens.size()), wait);
@@ -73,18 +73,18 @@ final class NatsSubjects {
         return BrokerRequest.publication(name, Access.WRITE, wait, checksum.getValue());
     }
 
-    private static BrokerRequest acknowledgement(String stream, Wait wait, ByteBuffer payload) {
+    private BrokerRequest acknowledgement(List<String> ack, Wait wait, ByteBuffer payload) {
         if (Start.of(payload, "+WPI") == Start.YES) {
             return BrokerRequest.housekeeping(wait); // The work is still in progress.
         }
-        if (Start.of(payload, "+NXT") == Start.YES) {
-            // Its reply subject is for the next delivery.
-            return BrokerRequest.acknowledgement("ack " + stream, Wait.NOT_AT_ALL);
-        }
+        // Its reply subject is for the next delivery.
+        boolean asksForNext = Start.of(payload, "+NXT") == Start.YES;
         boolean isNegative = Start.of(payload, "-NAK") == Start.YES;
         boolean isFinal = Start.of(payload, "+TERM") == Start.YES;
         return BrokerRequest.acknowledgement(
-                (isNegative || isFinal ? "nack " : "ack ") + stream, wait);
+                        (isNegative || isFinal ? "nack " : "ack ") + streamOf(ack),
+                        asksForNext ? Wait.NOT_AT_ALL : wait)
+                .about(messageOf(ack, isNegative));
     }
 
     /// @param path the tokens after `API`, which may follow a domain
@@ -114,7 +114,8 @@ final class NatsSubjects {
         if (replyTo.filter(NatsSubjects::isAck).isPresent()) {
             var ack = tokensOf(replyTo.orElseThrow());
             return Optional.of(
-                    BrokerRequest.delivery("deliver " + streamOf(ack)).about(messageOf(ack)));
+                    BrokerRequest.delivery("deliver " + streamOf(ack))
+                            .about(messageOf(ack, false)));
         }
         if (subject.startsWith("$JS.") || subject.startsWith("$SYS.")) {
             return Optional.empty();
@@ -135,12 +136,13 @@ final class NatsSubjects {
         return destinations.nameOf(fromStreamOn(ack).get(0));
     }
 
-    private static StreamMessage messageOf(List<String> ack) {
+    private static StreamMessage messageOf(List<String> ack, boolean isRefused) {
         var tokens = fromStreamOn(ack);
         return new StreamMessage(
                 new StreamMessage.Consumer(tokens.get(0), tokens.get(1)),
                 Long.parseLong(tokens.get(3)),
-                Long.parseLong(tokens.get(2)));
+                Long.parseLong(tokens.get(2)),
+                isRefused);
     }
 
     /// JetStream describes a consumer to each client that creates it or looks it up.

@@ -4,7 +4,8 @@ package io.faultline.model.runtime.wire;
 ///
 /// @param sequence its position in the stream
 /// @param deliveries how often the consumer has been sent it
-public record StreamMessage(Consumer consumer, long sequence, long deliveries) {
+/// @param isRefused whether this is a negative acknowledgement, which asks for another delivery
+public record StreamMessage(Consumer consumer, long sequence, long deliveries, boolean isRefused) {
     /// The broker's record of what has been delivered and acknowledged.
     public record Consumer(String stream, String name) {}
 }

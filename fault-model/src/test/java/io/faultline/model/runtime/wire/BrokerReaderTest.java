@@ -12,12 +12,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// The messages of brokers are named without their values. The recordings are from real clients and
@@ -26,6 +28,7 @@ class BrokerReaderTest {
     private final Destinations destinations = new Destinations();
     private final List<String> calls = new ArrayList<>();
     private final List<BrokerRequest> unanswered = new ArrayList<>();
+    private final List<GroupRequest> groupRequests = new ArrayList<>();
     private final BrokerReader reader = newReader();
 
     private BrokerReader newReader() {
@@ -49,28 +52,36 @@ class BrokerReaderTest {
                     }
 
                     @Override
+                    public void onGroupRequest(GroupRequest request) {
+                        groupRequests.add(request);
+                    }
+
+                    @Override
                     public void onDelivery(BrokerRequest delivery) {
                         delivery.call().ifPresent(it -> calls.add(it.name() + ", " + it.access()));
                     }
                 });
     }
 
+    private List<String> linesOf(String recording) throws IOException {
+        try (var in = getClass().getResourceAsStream(recording)) {
+            return new String(in.readAllBytes(), ISO_8859_1).lines().toList();
+        }
+    }
+
     private void replay(String recording, int pieceSize) throws IOException {
         var readers = new TreeMap<String, BrokerReader>();
-        try (var in = getClass().getResourceAsStream(recording)) {
-            for (var line : new String(in.readAllBytes(), ISO_8859_1).lines().toList()) {
-                var words = line.split(" ");
-                var connection = readers.computeIfAbsent(words[0], _ -> newReader());
-                var bytes = Base64.getDecoder().decode(words[2]);
-                for (int from = 0; from < bytes.length; from += pieceSize) {
-                    var piece =
-                            Arrays.copyOfRange(
-                                    bytes, from, Math.min(bytes.length, from + pieceSize));
-                    if (">".equals(words[1])) {
-                        connection.readClient(piece);
-                    } else {
-                        connection.readBroker(piece);
-                    }
+        for (var line : linesOf(recording)) {
+            var words = line.split(" ");
+            var connection = readers.computeIfAbsent(words[0], _ -> newReader());
+            var bytes = Base64.getDecoder().decode(words[2]);
+            for (int from = 0; from < bytes.length; from += pieceSize) {
+                var piece =
+                        Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + pieceSize));
+                if (">".equals(words[1])) {
+                    connection.readClient(piece);
+                } else {
+                    connection.readBroker(piece);
                 }
             }
         }
@@ -82,16 +93,38 @@ class BrokerReaderTest {
         replay("nats.txt", 7);
 
         assertThat(destinations.policyOf(new StreamMessage.Consumer("ORDERS", "w")))
-                .contains(new ConsumerPolicy(false, Long.MAX_VALUE, true));
+                .contains(new ConsumerPolicy(false, Long.MAX_VALUE, true, Duration.ofSeconds(30)));
         assertThat(
                         ConsumerPolicy.of(
                                 JsonMembers.of(
                                         """
                                         {"config": {"description": "\\"}\\u003e", "backoff": [1, 2],
                                           "metadata": {"durable_name": "x"},
-                                          "ack_policy" : "all", "max_deliver": 3}}
+                                          "ack_policy" : "all", "max_deliver": 3, "ack_wait": 2000000000}}
                                         """)))
-                .isEqualTo(new ConsumerPolicy(true, 3, false));
+                .isEqualTo(new ConsumerPolicy(true, 3, false, Duration.ofSeconds(2)));
+    }
+
+    /// A scenario may aim at any name that such messages have without this reader.
+    @ParameterizedTest
+    @CsvSource({"amqp.txt, 5672", "kafka.txt, 9092", "nats.txt, 4222"})
+    void theEarlierNamesOfMessagesAreRecognised(String recording, int port) throws IOException {
+        var plainReader = new CallReader(port, new HttpRoutes());
+        var names = new TreeSet<String>();
+        for (var line : linesOf(recording)) {
+            var words = line.split(" ");
+            var bytes = Base64.getDecoder().decode(words[2]);
+            if (line.startsWith("1 >")) {
+                plainReader.readRequests(bytes).forEach(it -> names.add(it.name()));
+            } else if (line.startsWith("1 <")) {
+                plainReader.readReply(bytes);
+            }
+        }
+
+        names.remove("CONNECT"); // It is also a method of HTTP.
+        assertThat(names).isNotEmpty().allMatch(it -> CallReader.namesMessageOfBroker(it, port));
+        assertThat(List.of("port 443, call 2", "publish orders", "RPUSH"))
+                .noneMatch(it -> CallReader.namesMessageOfBroker(it, port));
     }
 
     private void send(String text) {
@@ -203,6 +236,24 @@ class BrokerReaderTest {
                                 "error: ack orders", 15L,
                                 "commit transaction, WRITE", 6L,
                                 "error: commit transaction", 6L));
+    }
+
+    /// Written in the same way. From version 8 on, each request for offsets names two groups.
+    @Test
+    void allVersionsOfKafkasGroupRequestsAreRead() throws IOException {
+        replay("kafka-groups.txt", 100_000);
+
+        assertThat(
+                        groupRequests.stream()
+                                .collect(Collectors.groupingBy(it -> it, Collectors.counting())))
+                .isEqualTo(
+                        Map.of(
+                                new GroupRequest.Join("g", Duration.ofSeconds(9), false), 10L,
+                                new GroupRequest.Join("g", Duration.ofSeconds(9), true), 5L,
+                                new GroupRequest.Join("g", Duration.ofSeconds(50), true), 3L,
+                                new GroupRequest.Heartbeat("g"), 8L,
+                                new GroupRequest.Leave("g"), 9L,
+                                new GroupRequest.FetchOffsets("g"), 13L));
     }
 
     @ParameterizedTest
