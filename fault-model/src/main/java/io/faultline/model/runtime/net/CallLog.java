@@ -174,17 +174,13 @@ public final class CallLog {
     }
 
     CallTracker open(TcpConnection caller, NodeId from, NodeId to) {
-        var tracker =
-                new CallTracker(
-                        this,
-                        caller,
-                        from,
-                        to,
-                        new CallReader(
-                                caller.remote().port(),
-                                routesByCallee.computeIfAbsent(to, _ -> new HttpRoutes())));
+        var tracker = new CallTracker(this, caller, from, to);
         trackersByCaller.put(caller.flow(), tracker);
         return tracker;
+    }
+
+    HttpRoutes routesOf(NodeId callee) {
+        return routesByCallee.computeIfAbsent(callee, _ -> new HttpRoutes());
     }
 
     Optional<CallTracker> accept(TcpConnection callee) {
@@ -223,7 +219,8 @@ public final class CallLog {
     }
 
     boolean readsBrokerAt(int port) {
-        return keptNames.stream().noneMatch(it -> CallReader.namesMessageOfBroker(it, port));
+        return keptNames.isEmpty()
+                || keptNames.stream().noneMatch(it -> CallReader.namesMessageOfBroker(it, port));
     }
 
     Destinations destinations() {

@@ -25,7 +25,10 @@ final class CallTracker {
     private final TcpConnection caller;
     private final NodeId from;
     private final NodeId to;
+
+    /// Null unless the log records calls, so that other runs pay little for each connection.
     private final CallReader reader;
+
     private final BrokerCalls messages;
     private final Deque<PendingCall> pending = new ArrayDeque<>();
 
@@ -44,13 +47,14 @@ final class CallTracker {
     /// @param offset how many bytes the caller had written before
     record PendingCall(CallReader.Call call, Trace.Entry entry, long offset, Checksum checksum) {}
 
-    CallTracker(CallLog log, TcpConnection caller, NodeId from, NodeId to, CallReader reader) {
+    CallTracker(CallLog log, TcpConnection caller, NodeId from, NodeId to) {
         this.log = log;
         this.caller = caller;
         this.from = from;
         this.to = to;
-        this.reader = reader;
-        messages = new BrokerCalls(log, caller.stack(), from, to, reader.port());
+        int port = caller.remote().port();
+        reader = log.isRecording() ? new CallReader(port, log.routesOf(to)) : null;
+        messages = new BrokerCalls(log, caller.stack(), from, to, port);
     }
 
     void setCallee(TcpConnection callee) {
