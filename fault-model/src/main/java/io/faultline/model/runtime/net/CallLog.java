@@ -90,7 +90,9 @@ public final class CallLog {
     private record Content(NodeId caller, String call, long checksum) {}
 
     /// @param sequence the TCP sequence number of its first byte
-    private record Transmission(Trace.Entry entry, TcpConnection receiver, long sequence) {}
+    /// @param nanos when it was sent; its entry has the start of the thread's step
+    private record Transmission(
+            Trace.Entry entry, TcpConnection receiver, long sequence, long nanos) {}
 
     /// @param held the end whose incoming segments it holds back, once it has struck
     private record Trap(
@@ -173,17 +175,13 @@ public final class CallLog {
     }
 
     CallTracker open(TcpConnection caller, NodeId from, NodeId to) {
-        var tracker =
-                new CallTracker(
-                        this,
-                        caller,
-                        from,
-                        to,
-                        new CallReader(
-                                caller.remote().port(),
-                                routesByCallee.computeIfAbsent(to, _ -> new HttpRoutes())));
+        var tracker = new CallTracker(this, caller, from, to);
         trackersByCaller.put(caller.flow(), tracker);
         return tracker;
+    }
+
+    HttpRoutes routesOf(NodeId callee) {
+        return routesByCallee.computeIfAbsent(callee, _ -> new HttpRoutes());
     }
 
     Optional<CallTracker> accept(TcpConnection callee) {
@@ -201,7 +199,7 @@ public final class CallLog {
     Trace.Entry record(CallObserved call, TcpConnection receiver, long sequence) {
         int index = trace.size();
         Kronos.observe(call);
-        var sent = new Transmission(trace.get(index), receiver, sequence);
+        var sent = new Transmission(trace.get(index), receiver, sequence, Kronos.currentTime());
         for (var trap : List.copyOf(traps)) {
             if (catches(trap, sent)) {
                 traps.remove(trap);
@@ -226,7 +224,8 @@ public final class CallLog {
     }
 
     boolean readsBrokerAt(int port) {
-        return keptNames.stream().noneMatch(it -> CallReader.namesMessageOfBroker(it, port));
+        return keptNames.isEmpty()
+                || keptNames.stream().noneMatch(it -> CallReader.namesMessageOfBroker(it, port));
     }
 
     Destinations destinations() {
@@ -249,7 +248,7 @@ public final class CallLog {
     void onHostDown(NodeId host) {
         redeliveries.onHostDown(host);
         for (var sent : recent.reversed()) {
-            if (sent.entry.time().nanos() >= Kronos.currentTime()
+            if (sent.nanos >= Kronos.currentTime()
                     && ((CallObserved) sent.entry.what()).from().equals(host)
                     && Annotation.at(trace, sent.entry.index(), BrokerMessage.class)
                             .filter(it -> it.role() == BrokerMessage.Role.ACKNOWLEDGEMENT)
