@@ -149,6 +149,15 @@ final class DelayBaseline {
                         .allMatch(it -> it.delayNanos() > longest);
     }
 
+    /// Whether [#wasGrowing] is no accident, as it often is of a few writes that differ only in how
+    /// soon a list followed them.
+    boolean wasClearlyGrowing() {
+        var first = firstSeen();
+        return wasGrowing()
+                && (first.size() >= DelayTrend.MIN_WRITES
+                        || seen.getLast().minDelayNanos() > longestDelayNanos(first));
+    }
+
     private List<Write> firstSeen() {
         return seen.subList(0, seen.size() / 4);
     }

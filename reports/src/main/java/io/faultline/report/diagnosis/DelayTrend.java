@@ -49,7 +49,7 @@ final class DelayTrend {
     /// Those from the first that is late, with no recovery since.
     private final List<Write> tail;
 
-    /// Those that are far behind while later ones are in time, unless that is usual.
+    /// Those that are far behind while later ones are in time.
     private final List<Write> stragglers;
 
     /// @param trigger the time from the first fault or load peak to the last
@@ -63,7 +63,7 @@ final class DelayTrend {
                         .filter(it -> it.acknowledgedAt() >= trigger.to())
                         .filter(it -> it.isSeen() || baseline.isLate(it))
                         .toList();
-        stragglers = findStragglers();
+        stragglers = findOvertaken(FAR_BEHIND_NANOS);
         hasRelapsed = visibility.isWatched() && findRelapse();
         tail = lateTail();
     }
@@ -99,6 +99,12 @@ final class DelayTrend {
             }
         }
         return previous >= MIN_WRITES && since < Math.max(previous, latest);
+    }
+
+    /// Whether the writes have been late ever since their backlog began.
+    boolean isInFirstWait() {
+        int from = Math.max(0, decided.size() - RECENT_WRITES);
+        return !hasRelapsed && !areInTime(decided.subList(from, decided.size()));
     }
 
     /// Whether a backlog has only just gone, so that hardly a write has been made since.
@@ -164,14 +170,17 @@ final class DelayTrend {
         return true;
     }
 
-    private List<Write> findStragglers() {
+    /// The writes that stay late while later ones are in time, unless that is usual.
+    ///
+    /// @param marginNanos by how much they must exceed the limit
+    private List<Write> findOvertaken(long marginNanos) {
         var found = new ArrayList<Write>();
         long overtakenAt = Long.MAX_VALUE;
         for (var write : decided.reversed()) {
             if (!baseline.isLate(write)) {
                 overtakenAt = Math.min(overtakenAt, write.seenAt());
             } else if (write.missedAt() >= overtakenAt
-                    && write.minDelayNanos() > baseline.limitNanos() + FAR_BEHIND_NANOS) {
+                    && write.minDelayNanos() > baseline.limitNanos() + marginNanos) {
                 found.add(write);
             }
         }
@@ -209,7 +218,9 @@ final class DelayTrend {
     /// Whether there are signs of a trend that takes longer to show: a few late writes among timely
     /// ones, or timely writes that are slower than earlier ones. Too few writes would hide them.
     boolean isSuspicious() {
-        if (!stragglers.isEmpty() || decided.stream().anyMatch(it -> !it.isSeen())) {
+        if (!stragglers.isEmpty()
+                || !findOvertaken(0).isEmpty()
+                || decided.stream().anyMatch(it -> !it.isSeen())) {
             return true;
         }
         var parts = timedParts();
@@ -219,23 +230,38 @@ final class DelayTrend {
                 || isSlower(last, baseline.writes());
     }
 
-    /// Whether the delay rises from each part to the next, and in all by more than chance and the
-    /// pauses between the lists explain. The writes need not be late.
-    boolean isRising() {
+    /// Whether the delay rises from each part to the next by more than chance explains.
+    boolean isCreeping() {
         var parts = timedParts();
         for (int i = 1; i < PARTS; i++) {
             if (!isSlower(parts.get(i), parts.get(i - 1))) {
                 return false;
             }
         }
-        return parts.getLast().stream().mapToLong(Write::minDelayNanos).average().orElseThrow()
-                > parts.getFirst().stream().mapToLong(Write::delayNanos).average().orElseThrow();
+        return true;
     }
 
-    /// The writes that the watch has timed, in parts of the same size.
+    /// Whether it does so in all by more than the pauses between the lists explain. The writes need
+    /// not be late.
+    boolean isRising() {
+        var parts = timedParts();
+        return isCreeping()
+                && parts.getLast().stream().mapToLong(Write::minDelayNanos).average().orElseThrow()
+                        > parts.getFirst().stream()
+                                .mapToLong(Write::delayNanos)
+                                .average()
+                                .orElseThrow();
+    }
+
+    /// The writes that the watch has timed, in parts of the same size. The backlog that the trigger
+    /// left is not among them, because its delays would hide a rise.
     List<List<Write>> timedParts() {
         long end = visibility.isWatched() ? visibility.listTimes().getLast() : Long.MIN_VALUE;
-        var timed = decided.stream().filter(it -> it.seenAt() <= end).toList();
+        var timed =
+                decided.stream()
+                        .dropWhile(baseline::isLate)
+                        .filter(it -> it.seenAt() <= end)
+                        .toList();
         var parts = new ArrayList<List<Write>>();
         for (int i = 0; i < PARTS; i++) {
             parts.add(timed.subList(timed.size() * i / PARTS, timed.size() * (i + 1) / PARTS));
@@ -307,7 +333,7 @@ final class DelayTrend {
                                         .map(visibility::backlogAt)
                                         .toList())
                         .toList();
-        if (backlogs.stream().anyMatch(List::isEmpty)) {
+        if (backlogs.stream().anyMatch(List::isEmpty) || isFilling(period)) {
             return false;
         }
         var lows = backlogs.stream().map(Collections::min).toList();
@@ -319,6 +345,18 @@ final class DelayTrend {
         return lows.equals(lows.stream().sorted().toList())
                 && lows.getLast() - lows.getFirst() > SIGNIFICANCE_SIGMAS * noise
                 && backlogs.getLast().getLast() >= backlogs.getLast().getFirst();
+    }
+
+    /// With a constant delay, the backlog also grows until the first late write appears.
+    private boolean isFilling(Interval period) {
+        var parts = partsOf(period);
+        return tail.stream().allMatch(it -> it.seenAt() > period.from())
+                && medianLateDelayNanos(parts.getLast())
+                        <= (1 + TOLERANCE) * medianLateDelayNanos(parts.getFirst());
+    }
+
+    private long medianLateDelayNanos(Interval period) {
+        return medianDelayNanos(seenIn(period).stream().filter(baseline::isLate).toList());
     }
 
     /// Whether the delay has stayed the same for several times as long as a recovery may take.

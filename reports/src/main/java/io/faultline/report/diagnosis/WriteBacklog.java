@@ -144,7 +144,7 @@ public final class WriteBacklog {
                                     : Awaiting.NOTHING);
         }
         // Sessions may outrun a worker, as long as it catches up when they stop.
-        boolean isLoadExcessive = !isOpenLoop() && baseline.wasGrowing();
+        boolean isLoadExcessive = !isOpenLoop() && baseline.wasClearlyGrowing();
         if (visibility.isWatched() && hasTriggerEnded && !isLoadExcessive) {
             var period = trend.period();
             long allowance = allowanceNanos();
@@ -156,13 +156,23 @@ public final class WriteBacklog {
                 var most =
                         new Interval(
                                 period.from() + period.length() / DelayTrend.PARTS, period.to());
-                return trend.isGrowing(recent) || most.length() > allowance && trend.isGrowing(most)
+                return trend.isGrowing(recent)
+                                || most.length() > allowance
+                                        && trend.completesLateWrites(most)
+                                        && trend.isGrowing(most)
                         ? failure("keeps growing")
                         : trend.isLevel(most, run.recoveryBoundNanos())
                                 ? failure("does not shrink")
                                 : unlessDrained(Awaiting.LOAD);
             }
             // Only further writes tell a single wait from a worker that now runs rarely.
+            if (trend.isInFirstWait()) {
+                return behind(
+                        Awaiting.LOAD,
+                        hasMissingWrites()
+                                ? ""
+                                : "; the load ended first (expect.progress prolongs it)");
+            }
             if (period.length() < DelayTrend.PARTS * allowance) {
                 return unlessDrained(Awaiting.LOAD);
             }
@@ -193,9 +203,13 @@ public final class WriteBacklog {
     }
 
     private Outcome unlessDrained(Awaiting awaiting) {
-        if (trend.hasDrained()) {
-            return unlessRising(awaiting);
-        }
+        // The final reads come after the load, whose end may have made the delays fall.
+        boolean isUnobserved =
+                !visibility.isWatched() && isOpenLoop() && tail.size() >= DelayTrend.PARTS;
+        return trend.hasDrained() && !isUnobserved ? unlessRising(awaiting) : behind(awaiting, "");
+    }
+
+    private Outcome behind(Awaiting awaiting, String remedy) {
         long missing = tail.stream().filter(it -> !it.isSeen()).count();
         var late =
                 "%s of %s %s"
@@ -210,7 +224,7 @@ public final class WriteBacklog {
                                                         time(DelayTrend.medianDelayNanos(tail))));
         return outcome(
                 missing == 0 && maySessionsOutrun() ? State.UNTESTED : State.BEHIND,
-                late + comparison(),
+                late + comparison() + remedy,
                 awaiting);
     }
 
@@ -229,7 +243,7 @@ public final class WriteBacklog {
     private boolean maySessionsOutrun() {
         return !isOpenLoop()
                 && (trigger.to() == 0 && (tail.isEmpty() || !visibility.isWatched())
-                        || baseline.wasGrowing()
+                        || baseline.wasClearlyGrowing()
                         || !visibility.isWatched() && trend.hasArrivedInBurst());
     }
 
@@ -249,9 +263,10 @@ public final class WriteBacklog {
                                     time(DelayTrend.medianDelayNanos(parts.getFirst()))),
                     hasTriggerEnded ? Awaiting.LOAD : awaiting);
         }
-        boolean isEarly = hasTriggerEnded && run.endNanos() - trigger.to() < 2 * allowanceNanos();
-        return outcome(
-                State.RECOVERED, "", isEarly && trend.isSuspicious() ? Awaiting.LOAD : awaiting);
+        boolean isEarly = run.endNanos() - trigger.to() < 2 * allowanceNanos();
+        boolean needsLoad =
+                hasTriggerEnded && (trend.isCreeping() || isEarly && trend.isSuspicious());
+        return outcome(State.RECOVERED, "", needsLoad ? Awaiting.LOAD : awaiting);
     }
 
     private Outcome failure(String course) {
@@ -279,10 +294,10 @@ public final class WriteBacklog {
                                     time(baseline.usualNanos())),
                     Awaiting.NOTHING);
         }
+        // Sessions that were seen to outrun the worker before the trigger do not come here.
+        boolean isInDoubt = hasMissingWrites() || trigger.to() > 0;
         return outcome(
-                isOpenLoop()
-                        ? State.OVERLOADED
-                        : hasMissingWrites() ? State.BEHIND : State.UNTESTED,
+                isOpenLoop() ? State.OVERLOADED : isInDoubt ? State.BEHIND : State.UNTESTED,
                 growth + ", and the service was not seen to keep up with this load before",
                 Awaiting.NOTHING);
     }

@@ -14,6 +14,7 @@ import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.runtime.ClientPrograms;
 import io.faultline.model.runtime.template.TemplateStatus;
+import io.faultline.report.diagnosis.Metastable;
 import io.faultline.report.metric.ProgramMetrics;
 import io.faultline.scenario.ActualPhases;
 import io.faultline.scenario.Alteration;
@@ -25,6 +26,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.ClientProcess;
 import io.faultline.scenario.client.ClientServers;
 import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.client.DeclaredClient;
 import io.faultline.scenario.execution.AbortWatch.Ended;
 import io.faultline.scenario.format.OptionalLimit;
 import io.faultline.scenario.program.ProgramDirectories;
@@ -115,7 +117,7 @@ final class PhaseDriver {
                                                     load,
                                                     probes,
                                                     audits.enrol(name, client, directory),
-                                                    watchPolicy(all)));
+                                                    watchPolicy(all, client)));
                                 }));
         scenario.clients()
                 .map(Clients::byName)
@@ -136,7 +138,7 @@ final class PhaseDriver {
         return parts;
     }
 
-    private WatchPolicy watchPolicy(Clients clients) {
+    private WatchPolicy watchPolicy(Clients clients, DeclaredClient client) {
         if (alteration.keepsEarlierEnd()) {
             return WatchPolicy.NEVER;
         }
@@ -144,7 +146,13 @@ final class PhaseDriver {
                 .anyMatch(it -> Judge.part(it).metric() == ProgramMetrics.VISIBILITY_LATENCY)) {
             return WatchPolicy.CLOSELY;
         }
-        return clients.maxSettleTime(false).isPositive()
+        // Sessions stop before the final reads, which would miss a backlog that drains meanwhile.
+        var never = scenario.expect().never();
+        boolean needsBacklog =
+                !client.isOpenLoop()
+                        && (never.contains(new Metastable().name())
+                                || never.contains(Judge.ANYTHING));
+        return needsBacklog || clients.maxSettleTime(false).isPositive()
                 ? WatchPolicy.ALWAYS
                 : WatchPolicy.IF_DEFERRED;
     }

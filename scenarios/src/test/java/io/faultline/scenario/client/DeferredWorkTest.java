@@ -77,6 +77,8 @@ class DeferredWorkTest {
                     TOO_SLOW                   | false | 3 | was not seen to keep up with this load
                     TOO_SLOW                   | true  | 3 | was not seen to keep up with this load
                     DEFERS_AFTER_PAUSE         | true  | 2 | set clients.settleWithin
+                    STARVES_AFTER_PAUSE        | true  | 2 | set clients.settleWithin
+                    CREEPS_AFTER_PAUSE         | true  | 2 | take longer and longer
                     """)
     void lateWritesAreJudgedAgainstTheirBaseline(
             Worker worker, boolean hasFault, int exitCode, String words) {
@@ -121,6 +123,8 @@ class DeferredWorkTest {
     @CsvSource({
         "FEW_LATE_AFTER_PAUSE, 2, took 20",
         "FEW_STUCK_AFTER_PAUSE, 2, still missing",
+        "FEW_LATER_AND_LATER, 2, at first",
+        "FEW_RETRIED_AFTER_PAUSE, 0, HELD",
         "FEW_ALWAYS_LATE, 0, HELD",
         "FEW_WAIT_AFTER_PAUSE, 0, HELD"
     })
@@ -194,6 +198,8 @@ class DeferredWorkTest {
     @CsvSource({
         "BATCHES_AFTER_PAUSE, 6s, 2, at first",
         "RARE_BATCHES_AFTER_PAUSE, 6s, 2, at first",
+        "VERY_RARE_BATCHES_AFTER_PAUSE, 6s, 2, at first",
+        "WAITS_LONG_AFTER_PAUSE, 6s, 0, HELD",
         "BATCHES_FROM_START, 6s, 0, HELD",
         "BATCHES, 40s, 0, HELD",
         "BATCHES, 2s, 2, no baseline"
@@ -239,11 +245,33 @@ class DeferredWorkTest {
 
     @Tag("extended")
     @ParameterizedTest
-    @CsvSource({"LATE_AFTER_PAUSE, 3, the backlog of users", "STEADY, 0, HELD"})
+    @CsvSource({"LATE_AFTER_PAUSE, 3, the backlog of users does not shrink", "STEADY, 0, HELD"})
     void aRestartedClientGoesOnWatching(Worker worker, int exitCode, String words) {
         var crash = "faults: [{ at: 6s, for: 4s, crash: { nodes: [users] } }]";
 
         assertEnds(run(worker, "concurrency: 4", crash, NO_LOSS), exitCode, words);
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @CsvSource({"DEFERS_QUIETLY_AFTER_PAUSE, 3, keeps growing", "NONE, 0, not found"})
+    void sessionsWatchTheirWritesIfMetastableIsForbidden(
+            Worker worker, int exitCode, String words) {
+        var pause = "faults: [{ at: 3s, for: 4s, pause: { nodes: [api] } }]";
+
+        assertEnds(run(worker, "concurrency: 4", pause, NEVER_METASTABLE), exitCode, words);
+    }
+
+    /// A few writes before the fault show no trend, or one by chance.
+    @Tag("extended")
+    @ParameterizedTest
+    @ValueSource(strings = {"1500ms", "2s", "3s"})
+    void aShortBaselineDoesNotExcuseSessions(String faultAt) {
+        var pause = "faults: [{ at: %s, for: 5s, pause: { nodes: [api] } }]".formatted(faultAt);
+        var run = run(Worker.TOO_SLOW_AFTER_PAUSE, "concurrency: 4", pause, NO_LOSS);
+
+        assertThat(run.result().verdict().exitCode()).as(run::summary).isIn(2, 3);
+        assertThat(run.summary()).contains("the backlog of users keeps growing");
     }
 
     @Test

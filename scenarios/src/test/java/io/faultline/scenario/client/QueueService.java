@@ -26,6 +26,9 @@ final class QueueService {
         STEADY,
         /// It is slower than the load.
         TOO_SLOW,
+        /// It is fast until a pause, and then slower than the load.
+        TOO_SLOW_AFTER_PAUSE,
+
         /// It runs a job three times if that has waited for two seconds.
         REDELIVERING,
         /// Likewise, but only for every tenth job, which goes to a worker of its own.
@@ -40,6 +43,29 @@ final class QueueService {
         BATCHES_AFTER_PAUSE,
         /// Likewise, but every minute.
         RARE_BATCHES_AFTER_PAUSE,
+        /// Likewise, but every two minutes.
+        VERY_RARE_BATCHES_AFTER_PAUSE,
+
+        /// After a pause, it waits once for two minutes.
+        WAITS_LONG_AFTER_PAUSE,
+
+        /// The request stores the id until a pause. Then a worker does, once the writes have
+        /// stopped.
+        STARVES_AFTER_PAUSE,
+
+        /// The request stores the id until a pause, and then a worker that is a little too slow.
+        DEFERS_QUIETLY_AFTER_PAUSE,
+
+        /// After a pause, it works off a backlog, and then stores each job a little later than the
+        /// one before.
+        CREEPS_AFTER_PAUSE,
+
+        /// After a pause, it stores every fifteenth job later than the one before, from 3 s on.
+        FEW_LATER_AND_LATER,
+
+        /// After a pause, it stores every fifteenth job five seconds late.
+        FEW_RETRIED_AFTER_PAUSE,
+
         /// After a pause, it stores each job eight seconds late.
         LATE_AFTER_PAUSE,
         /// After a pause, it waits for forty seconds, as for a session to expire.
@@ -73,7 +99,7 @@ final class QueueService {
     private final ExecutorService copier = Executors.newSingleThreadExecutor();
     private final Worker worker;
     private int jobs;
-    private long lastRequest;
+    private volatile long lastRequest;
     private long busyUntil;
     private boolean wasPaused;
     private long resumedAt;
@@ -134,6 +160,7 @@ final class QueueService {
                     case NONE -> 0;
                     case STEADY -> enqueue(now, 220);
                     case TOO_SLOW -> enqueue(now, 600);
+                    case TOO_SLOW_AFTER_PAUSE -> wasPaused ? enqueue(now, 600) : 100;
                     case REDELIVERING -> enqueue(now, isOverdue ? 600 : 200);
                     case ONE_PARTITION_REDELIVERING ->
                             jobs % 10 == 0 ? enqueue(now, wasPaused ? 6000 : 100) : 100;
@@ -143,6 +170,22 @@ final class QueueService {
                     case BATCHES_AFTER_PAUSE -> wasPaused ? 20_000 - now % 20_000 : 100;
                     case RARE_BATCHES_AFTER_PAUSE ->
                             wasPaused ? 60_000 - (now - resumedAt) % 60_000 : 100;
+                    case VERY_RARE_BATCHES_AFTER_PAUSE ->
+                            wasPaused ? 120_000 - (now - resumedAt) % 120_000 : 100;
+                    case WAITS_LONG_AFTER_PAUSE ->
+                            wasPaused ? Math.max(100, resumedAt + 120_000 - now) : 100;
+                    case STARVES_AFTER_PAUSE -> 0;
+                    case DEFERS_QUIETLY_AFTER_PAUSE -> wasPaused ? enqueue(now, 400) : 0;
+                    case CREEPS_AFTER_PAUSE ->
+                            5000
+                                    + (!wasPaused
+                                            ? 0
+                                            : now - resumedAt < 4000
+                                                    ? 15_000
+                                                    : (now - resumedAt) / 60);
+                    case FEW_LATER_AND_LATER ->
+                            wasPaused && isOneOfFew ? 3000 + (now - resumedAt) / 4 : 100;
+                    case FEW_RETRIED_AFTER_PAUSE -> wasPaused && isOneOfFew ? 5000 : 100;
                     case LATE_AFTER_PAUSE -> wasPaused ? 8000 : 100;
                     case WAITS_AFTER_PAUSE -> enqueue(now, 50);
                     case DEFERS_AFTER_PAUSE, ACCEPTS_AFTER_PAUSE ->
@@ -158,7 +201,9 @@ final class QueueService {
                     case SLOW_START -> jobs == 1 ? 20_000 : 100;
                     case SLOW_START_THEN_LATE -> jobs == 1 ? 20_000 : 8000;
                 };
-        if (delay == 0) {
+        if (worker == Worker.STARVES_AFTER_PAUSE && wasPaused) {
+            storeWhenIdle(id);
+        } else if (delay == 0) {
             stored.add(id);
         } else {
             timer.schedule(() -> stored.add(id), delay, TimeUnit.MILLISECONDS);
@@ -167,6 +212,14 @@ final class QueueService {
                 worker == Worker.ACCEPTS_AFTER_PAUSE
                         || worker == Worker.ACCEPTS_BRIEFLY_AFTER_PAUSE;
         return saysSo && delay > 0 ? 202 : 200;
+    }
+
+    private void storeWhenIdle(String id) {
+        if (System.currentTimeMillis() - lastRequest > 1500) {
+            stored.add(id);
+        } else {
+            timer.schedule(() -> storeWhenIdle(id), 500, TimeUnit.MILLISECONDS);
+        }
     }
 
     private long enqueue(long now, long millis) {

@@ -84,12 +84,7 @@ public record WriteVisibility(
     private static List<Write> writesIn(
             List<TimedCall> answered, List<Listing> lists, boolean isWatched) {
         var anywhere = new ServerLists(lists);
-        var writes =
-                answered.stream()
-                        .filter(it -> it.call().kind() == Operation.ADD)
-                        .map(it -> anywhere.find(it.call(), it.toNanos()))
-                        .sorted(Comparator.comparingLong(Write::acknowledgedAt))
-                        .collect(Collectors.toCollection(ArrayList::new));
+
         var servers =
                 lists.stream()
                         .collect(
@@ -99,6 +94,13 @@ public record WriteVisibility(
                         .stream()
                         .map(ServerLists::new)
                         .toList();
+        var writes =
+                answered.stream()
+                        .filter(it -> it.call().kind() == Operation.ADD)
+                        .map(it -> anywhere.find(it.call(), it.toNanos()))
+                        .map(it -> isWatched || !it.isSeen() ? it : onFirstServer(servers, it))
+                        .sorted(Comparator.comparingLong(Write::acknowledgedAt))
+                        .collect(Collectors.toCollection(ArrayList::new));
         for (var server : servers) {
             if (servers.stream().anyMatch(server::isReplicaOf)
                     && (isWatched || lagsFarBehind(server, writes))) {
@@ -125,6 +127,15 @@ public record WriteVisibility(
             }
         }
         return writes;
+    }
+
+    /// The final reads ask one server after the other. A write is not late because another shard
+    /// was asked first.
+    private static Write onFirstServer(List<ServerLists> servers, Write write) {
+        return servers.stream()
+                .map(it -> it.find(write.call(), write.acknowledgedAt()))
+                .min(Comparator.comparingLong(Write::seenAt))
+                .orElseThrow();
     }
 
     private static boolean lagsFarBehind(ServerLists replica, List<Write> writes) {
