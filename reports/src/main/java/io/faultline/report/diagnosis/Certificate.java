@@ -33,6 +33,7 @@ public sealed interface Certificate
                 Metastable.Slump,
                 Metastable.Storm,
                 Slow.Late,
+                Slow.Unfinished,
                 NoProgress.Rollbacks,
                 NoProgress.Waiting,
                 Outage.Unavailable,

@@ -6,6 +6,7 @@ import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.NegligibleFaults;
 import io.faultline.report.course.ShardHealthTracker;
+import io.faultline.report.diagnosis.Disturbances.Calm;
 import io.faultline.report.impact.ImpactReader;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Watched;
@@ -29,6 +30,7 @@ public final class History {
     private Trace significant;
     private Disturbances disturbances;
     private LastFault lastFault;
+    private List<Calm> interruptedCalms;
     private List<Stretch> stretches;
     private List<Stretch> earlierStretches;
     private ImpactReader impact;
@@ -163,6 +165,26 @@ public final class History {
             lastFault = LastFault.of(significant());
         }
         return lastFault;
+    }
+
+    /// See [LastFault#interruptedIn].
+    List<Calm> interruptedCalms() {
+        if (interruptedCalms == null) {
+            interruptedCalms = LastFault.interruptedIn(significant());
+        }
+        return interruptedCalms;
+    }
+
+    /// The last fault before a stretch, if only a new fault or the end of the run ended that.
+    Optional<LastFault> lastFaultBefore(Stretch stretch) {
+        if (stretch.last()) {
+            return Optional.of(lastFault());
+        }
+        return interruptedCalms().stream()
+                .filter(it -> it.until().equals(stretch.end()))
+                .map(Calm::since)
+                .filter(it -> !it.at().isAfter(stretch.from()))
+                .findFirst();
     }
 
     /// The time after the last fault.

@@ -1,6 +1,7 @@
 package io.faultline.report.diagnosis;
 
 import io.faultline.kernel.Annotation;
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.Overload;
 import io.faultline.model.cluster.PartitionId;
@@ -23,13 +24,13 @@ import java.util.Set;
 
 /// Looks for recovery that goes round in a circle, the *lasso* of [RecoveryLivelock].
 ///
-/// @param lastFault when nothing was done to the system any more
+/// @param lastFault the last before the stretch that is searched
 record LassoSearch(Trace trace, Circumstances circumstances, LastFault lastFault) {
 
     private static final int PASSES = 3;
     private static final int CLUSTER_FACTOR = 2;
 
-    /// The system went round in a circle, until the end of the run.
+    /// The system went round in a circle, until the end of the run or the next fault.
     ///
     /// @param cycle the abstract states of which it consists, in order
     /// @param passes the entry at the end of the instant with which each pass began
@@ -100,10 +101,13 @@ record LassoSearch(Trace trace, Circumstances circumstances, LastFault lastFault
             }
             var lines = new ArrayList<String>();
             lines.add(
-                    "a cycle of %s repeats: %s until the end of the run"
+                    "a cycle of %s repeats: %s until %s"
                             .formatted(
                                     Quantity.count(cycle.size(), "state"),
-                                    Quantity.count(passes.size(), "iteration")));
+                                    Quantity.count(passes.size(), "iteration"),
+                                    LastFault.of(trace).entry() > end
+                                            ? "the next fault"
+                                            : "the end of the run"));
             lines.add("one iteration takes " + range(spans));
             if (!ailing.isEmpty()) {
                 lines.add("not counted because a fault keeps them down: " + Ranks.inWords(ailing));
@@ -133,9 +137,7 @@ record LassoSearch(Trace trace, Circumstances circumstances, LastFault lastFault
     }
 
     Optional<Finding> find(Stretch stretch) {
-        if (!stretch.last()) {
-            return Optional.empty();
-        }
+
         var moments = distinct(stretch);
         int size = moments.size();
         int[] repeats = repeats(moments);
@@ -154,7 +156,8 @@ record LassoSearch(Trace trace, Circumstances circumstances, LastFault lastFault
     /// They may be a chance cluster of separate failures, unless they far outnumber those of every
     /// earlier cluster. But a queue that is filling only looks healthy, so overload has no rest.
     private int passesWithoutRest(Stretch stretch, List<Moment> moments, int period, int passes) {
-        if (passes < PASSES || hasOverloadFrom(moments.get(moments.size() - passes * period))) {
+        if (passes < PASSES
+                || hasOverload(moments.get(moments.size() - passes * period), stretch.end())) {
             return passes;
         }
         int states = 0;
@@ -171,9 +174,10 @@ record LassoSearch(Trace trace, Circumstances circumstances, LastFault lastFault
         return states > CLUSTER_FACTOR * mostBefore ? states / period : 0;
     }
 
-    private boolean hasOverloadFrom(Moment moment) {
+    private boolean hasOverload(Moment from, SimTime until) {
         return Annotation.in(trace, Overload.class).stream()
-                .anyMatch(it -> it.entry().index() >= moment.entry());
+                .anyMatch(it ->
+                        it.entry().index() >= from.entry() && !it.entry().time().isAfter(until));
     }
 
     /// A moment for each change of the abstract state since the last fault was over.

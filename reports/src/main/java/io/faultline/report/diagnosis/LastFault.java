@@ -14,10 +14,16 @@ import io.faultline.model.observation.Observed.NodeStopped;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.NegligibleFaults;
+import io.faultline.report.diagnosis.Disturbances.Calm;
+import io.faultline.report.timeline.InjectionId;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /// The point in a trace at which fault injection ended. Liveness diagnoses expect the system to
@@ -63,13 +69,51 @@ public record LastFault(SimTime at, int entry) {
     /// Finds the end of the last fault in a trace that is not [negligible][NegligibleFaults].
     public static LastFault of(Trace run) {
         var trace = NegligibleFaults.hiddenIn(run);
-        var last = new int[] {-1};
+        return at(trace, endsByBegin(trace).values().stream().reduce(NO_ENTRY, Math::max));
+    }
+
+    /// The periods that a new fault ends, each from what was the last fault until then. A diagnosis
+    /// can judge them as if the run had ended there.
+    ///
+    /// @param trace without negligible faults
+    static List<Calm> interruptedIn(Trace trace) {
+        var calms = new ArrayList<Calm>();
+        int last = NO_ENTRY;
+        for (var fault : endsByBegin(trace).entrySet()) {
+            var since = at(trace, last);
+            var until = trace.get(fault.getKey()).time();
+            if (until.isAfter(since.at)) {
+                calms.add(new Calm(since, until));
+            }
+            last = Math.max(last, fault.getValue());
+        }
+        return calms;
+    }
+
+    private static LastFault at(Trace trace, int entry) {
+        return new LastFault(entry == NO_ENTRY ? SimTime.ZERO : trace.get(entry).time(), entry);
+    }
+
+    /// The first and the last entry of each fault.
+    private static SortedMap<Integer, Integer> endsByBegin(Trace trace) {
+        var ends = new TreeMap<Integer, Integer>();
+        var begins = new HashMap<InjectionId, Integer>(); // never iterated
         var outages = new HashMap<Integer, Outages>(); // the order does not matter
         var course = new Course(trace);
-        course.on(FaultInjected.class).then((at, _) -> last[0] = at.index());
-        course.on(FaultHealed.class).then((at, _) -> last[0] = at.index());
+        course.on(FaultInjected.class)
+                .then((at, it) -> {
+                    begins.put(InjectionId.of(it), at.index());
+                    ends.put(at.index(), at.index());
+                });
+        course.on(FaultHealed.class)
+                .then((at, it) ->
+                        ends.put(begins.getOrDefault(InjectionId.of(it), at.index()), at.index()));
         course.on(ActionTaken.class)
-                .then((at, it) -> last[0] = imitatesFault(it) ? at.index() : last[0]);
+                .then((at, it) -> {
+                    if (imitatesFault(it)) {
+                        ends.put(at.index(), at.index());
+                    }
+                });
         BiConsumer<Trace.Entry, NodeId> begin =
                 (at, node) -> {
                     int fault = causingFaultEntry(trace, at);
@@ -87,9 +131,8 @@ public record LastFault(SimTime at, int entry) {
         course.on(NodeRestarted.class).then(end::accept);
         course.on(NodeResumed.class).then(end::accept);
         course.read();
-        int entry =
-                outages.values().stream().mapToInt(Outages::endEntry).reduce(last[0], Math::max);
-        return new LastFault(entry == -1 ? SimTime.ZERO : trace.get(entry).time(), entry);
+        outages.forEach((fault, it) -> ends.merge(fault, it.endEntry(), Math::max));
+        return ends;
     }
 
     /// The entry index of the fault that caused an entry, unless a recovery or an operator lies

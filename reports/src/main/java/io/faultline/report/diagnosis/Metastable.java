@@ -9,6 +9,7 @@ import io.faultline.model.observation.RequestObserved.FailureCause;
 import io.faultline.model.observation.RequestObserved.RequestAnswered;
 import io.faultline.model.observation.RequestObserved.RequestFailed;
 import io.faultline.model.observation.RequestObserved.RequestRepeated;
+import io.faultline.report.course.NegligibleFaults;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.diagnosis.Throughput.Usual;
 import io.faultline.report.text.Quantity;
@@ -17,6 +18,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -43,12 +45,13 @@ import java.util.stream.IntStream;
             + " completed operations stay below 90 % of the baseline mean, and three standard"
             + " deviations below that mean, for at least ten seconds. Three consecutive better"
             + " seconds end the period, and random arrivals must not explain it. If clients have"
-            + " timeouts: the rate of timely responses stays that low until the end of the run, and"
-            + " clients send more requests than they get responses. A system that is working off"
-            + " its backlog is not metastable, however long that takes. In a retry storm most"
-            + " responses arrive too late, and the shards need not be considered healthy. For"
-            + " programs: after the last fault or load peak, the share of calls that succeed in"
-            + " time stays below 80 % of the baseline until the load ends, and work sustains that")
+            + " timeouts: the rate of timely responses stays that low until the end of the run or"
+            + " the next fault, and clients send more requests than they get responses. A system"
+            + " that is working off its backlog is not metastable, however long that takes. In a"
+            + " retry storm most responses arrive too late, and the shards need not be considered"
+            + " healthy. For programs: after the last fault or load peak, the share of calls that"
+            + " succeed in time stays below 80 % of the baseline until the load ends, and work"
+            + " sustains that")
 public record Metastable() implements Diagnosis {
 
     private static final int LEAST_LOW = 10;
@@ -144,14 +147,16 @@ public record Metastable() implements Diagnosis {
     /// @param rejected how many requests circuit breakers rejected, which count as asked once
     private record Load(long asked, long answered, long wasted, long rejected, double noise) {
 
-        static Load of(Trace trace, SimTime begin) {
+        static Load of(Trace trace, SimTime begin, SimTime end) {
             long asked = 0;
             long answered = 0;
             long wasted = 0;
             long rejected = 0;
             double squares = 0;
             for (var entry : trace) {
-                if (!(entry.what() instanceof RequestObserved) || entry.time().isBefore(begin)) {
+                if (!(entry.what() instanceof RequestObserved)
+                        || entry.time().isBefore(begin)
+                        || entry.time().isAfter(end)) {
                     continue;
                 }
                 int before = 0;
@@ -196,7 +201,8 @@ public record Metastable() implements Diagnosis {
     /// clients asked for.
     ///
     /// @param usual before anything went wrong
-    /// @param from the first of the low windows, which last until the end of the run
+    /// @param from the first of the low windows, which last until the end of the run or the next
+    ///   fault
     /// @param after in these windows
     /// @param asked how often clients asked in them
     /// @param wasted how many answers came to clients that did not wait for them any more
@@ -205,7 +211,14 @@ public record Metastable() implements Diagnosis {
 
         @Override
         public boolean verify(Trace trace) {
-            var load = Load.of(trace, SimTime.of(usual.window().multipliedBy(from)));
+            var begin = SimTime.of(usual.window().multipliedBy(from));
+            var until =
+                    LastFault.interruptedIn(NegligibleFaults.hiddenIn(trace)).stream()
+                            .map(it -> it.until())
+                            .filter(begin::isBefore)
+                            .findFirst()
+                            .orElse(trace.get(trace.size() - 1).time());
+            var load = Load.of(trace, begin, until);
             return new Slump(usual, from, after).verify(trace)
                     && load.asked == asked
                     && load.wasted == wasted
@@ -261,15 +274,29 @@ public record Metastable() implements Diagnosis {
         return findings;
     }
 
+    /// That after the last fault, unless only an earlier one is certain: a later fault may end it,
+    /// as a restart does that empties the queues.
     private Optional<Finding> storm(History history, Throughput throughput) {
-        int from = lowToTheEnd(history, throughput);
-        int windows = throughput.windowCount();
+        return history.allStretches().reversed().stream()
+                .filter(it -> history.lastFaultBefore(it).isPresent())
+                .flatMap(stretch ->
+                        storm(history, throughput, stretch)
+                                .filter(it -> it.isCertain() || stretch.last())
+                                .stream())
+                .min(Comparator.comparing(Finding::certainty));
+    }
+
+    private Optional<Finding> storm(History history, Throughput throughput, Stretch stretch) {
+        long length = throughput.baseline().window().toNanos();
+        int windows =
+                stretch.last() ? throughput.windowCount() : (int) (stretch.end().nanos() / length);
+        int from = lowToTheEnd(stretch, windows, throughput);
         long low = IntStream.range(from, windows).filter(throughput::isLowWindow).count();
         if (low < LEAST_LOW) {
             return Optional.empty();
         }
         var begin = throughput.windowStart(from);
-        var load = Load.of(history.trace(), begin);
+        var load = Load.of(history.trace(), begin, stretch.end());
         var well = well(history, throughput);
         boolean isWell = IntStream.range(from, windows).allMatch(window -> well[window]);
         if (load.isEasing() || !isWell && !load.isStorm()) {
@@ -282,7 +309,7 @@ public record Metastable() implements Diagnosis {
                         "",
                         load.isTooMuch() ? Certainty.FOUND : Certainty.SUSPECTED,
                         begin,
-                        history.circumstances().end(),
+                        stretch.end(),
                         late(history.trace(), witness(history.trace(), begin), load),
                         sentence(throughput, after, load),
                         new Storm(throughput.baseline(), from, after, load.asked, load.wasted)));
@@ -319,16 +346,11 @@ public record Metastable() implements Diagnosis {
         return BigDecimal.valueOf(number).round(TWO_DIGITS).stripTrailingZeros().toPlainString();
     }
 
-    /// The first window since which few requests were answered in time to the end of the run, while
-    /// a majority was up, nothing was done to the system any more, and the load did not change.
-    private static int lowToTheEnd(History history, Throughput throughput) {
-        int windows = throughput.windowCount();
-        var stretch =
-                history.stretches().stream().filter(Stretch::last).findFirst().map(Stretch::from);
+    /// The first window since which few requests were answered in time to the end of a stretch,
+    /// while the load did not change.
+    private static int lowToTheEnd(Stretch stretch, int windows, Throughput throughput) {
         int settled = throughput.firstWindowFrom(throughput.finalLoadSince());
-        int first =
-                stretch.map(from -> Math.max(settled, throughput.firstWindowFrom(from)))
-                        .orElse(windows);
+        int first = Math.max(settled, throughput.firstWindowFrom(stretch.from()));
         int from = windows;
         for (int i = windows - 1; i >= first && from - i <= HOLD; i--) {
             from = throughput.isLowWindow(i) ? i : from;

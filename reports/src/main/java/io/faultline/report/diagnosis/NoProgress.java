@@ -35,7 +35,7 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
     /// The evidence: one shard's rollbacks to the same checkpoint.
     ///
     /// @param returns the entries of the rollbacks, in order
-    /// @param selfSustained whether the last three rollbacks followed the last fault injection
+    /// @param selfSustained whether three rollbacks followed each other with no new fault
     public record Rollbacks(List<Integer> returns, boolean selfSustained) implements Certificate {
 
         @Override
@@ -83,7 +83,9 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
         var loops =
                 rollbackLoops(trace).stream().filter(loop -> continuesUntilEnd(loop, end)).toList();
         int lastFault = loops.isEmpty() ? -1 : lastFaultEntryIndex(trace);
-        loops.forEach(loop -> findings.add(rollbackLoopFinding(loop, lastFault, end)));
+        loops.forEach(loop ->
+                findings.add(
+                        rollbackLoopFinding(loop, isSelfSustained(loop, lastFault, history), end)));
         for (var since : waitingJobEntries(trace)) {
             var waited = end.since(since.time());
             if (waited.compareTo(history.circumstances().slo()) > 0) {
@@ -108,7 +110,20 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
         return last;
     }
 
-    private Finding rollbackLoopFinding(List<Trace.Entry> loop, int lastFault, SimTime end) {
+    private static boolean isSelfSustained(List<Trace.Entry> loop, int lastFault, History history) {
+        return loop.get(loop.size() - MIN_ROLLBACKS).index() > lastFault
+                || history.interruptedCalms().stream()
+                        .anyMatch(calm ->
+                                loop.stream()
+                                                .filter(it ->
+                                                        it.index() > calm.since().entry()
+                                                                && it.time().isBefore(calm.until()))
+                                                .count()
+                                        >= MIN_ROLLBACKS);
+    }
+
+    private Finding rollbackLoopFinding(
+            List<Trace.Entry> loop, boolean isSelfSustained, SimTime end) {
         var first = loop.getFirst();
         var state = (StateRestored) first.what();
         return new Finding(
@@ -123,8 +138,7 @@ public record NoProgress() implements Diagnosis, GroundTruthBased {
                                         ? "restarted from scratch"
                                         : "restarted from the same checkpoint",
                                 Quantity.count(loop.size())),
-                new Rollbacks(
-                        indices(loop), loop.get(loop.size() - MIN_ROLLBACKS).index() > lastFault));
+                new Rollbacks(indices(loop), isSelfSustained));
     }
 
     private static boolean continuesUntilEnd(List<Trace.Entry> loop, SimTime end) {

@@ -102,12 +102,12 @@ public record RecoveryLivelock() implements Diagnosis {
     public List<Finding> find(History history) {
         var trace = history.significant();
         var circumstances = history.circumstances();
-        var lastFault = history.lastFault();
+
         var findings = new ArrayList<Finding>();
         for (var stretch : history.allStretches()) {
             new Parking(trace, circumstances).find(stretch, findings);
-            new LassoSearch(trace, circumstances, lastFault)
-                    .find(stretch)
+            history.lastFaultBefore(stretch)
+                    .flatMap(it -> new LassoSearch(trace, circumstances, it).find(stretch))
                     .or(() ->
                             new BudgetSearch(trace, circumstances, history::recoveryLoad)
                                     .find(stretch))

@@ -4,25 +4,31 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.Observed.ActionTaken;
 import io.faultline.report.course.NegligibleFaults;
 import io.faultline.report.course.ShardHealthTracker;
+import io.faultline.report.diagnosis.Disturbances.Calm;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Severity;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /// The system became well again and stayed so, but it took longer than the bound without what
 /// faults leave behind, and less than twice the bound: too late, and neither livelock nor flapping,
-/// in which all may be well for a moment, too.
+/// in which all may be well for a moment, too. A later fault excuses nothing once the bound has
+/// passed.
 @Definition(
         "the system recovers slowly, but within twice the recovery bound\n"
-                + "all shards become healthy and stay healthy, but the time from T is longer than D"
-                + " without the after-effects of faults (`resend`, `late messages`, `clocks`) and"
-                + " shorter than W. Not reported for a system that is in a livelock or has flapped"
-                + " within the last B")
+            + "all shards become healthy and stay healthy, but the time from T is longer than D"
+            + " without the after-effects of faults (`resend`, `late messages`, `clocks`) and"
+            + " shorter than W. Not reported for a system that is in a livelock or has flapped"
+            + " within the last B. The time after each earlier disturbance is checked too, until"
+            + " the next fault begins; shards that are still unhealthy then count if the limit has"
+            + " passed")
 public record Slow() implements Diagnosis {
 
     @Override
@@ -43,16 +49,22 @@ public record Slow() implements Diagnosis {
 
     /// From when on all was healthy.
     ///
-    /// @param healed when the last fault was over
-    /// @param well the entry since which all was healthy until the end of the run
+    /// @param healed when the fault was over
+    /// @param well the entry since which all was healthy until the next fault or the end of the run
     /// @param ailing of whom nothing was expected, since a fault that never ended kept them out
     public record Late(SimTime healed, int well, List<PartitionId> ailing) implements Certificate {
 
         @Override
         public boolean verify(Trace run) {
             var trace = NegligibleFaults.hiddenIn(run);
-            return LastFault.of(trace).at().equals(healed)
-                    && reachedAt(trace, ailing).equals(Optional.of(trace.get(well).time()));
+            var time = trace.get(well).time();
+            if (LastFault.of(trace).at().equals(healed)) {
+                return reachedAt(trace, ailing).equals(Optional.of(time));
+            }
+            return LastFault.interruptedIn(trace).stream()
+                    .filter(it -> it.since().at().equals(healed))
+                    .map(it -> Health.before(it.until(), trace, ailing))
+                    .anyMatch(it -> it.isHealthy && it.since.equals(time));
         }
 
         @Override
@@ -61,57 +73,172 @@ public record Slow() implements Diagnosis {
         }
     }
 
+    /// A recovery that was not over when the next fault began.
+    ///
+    /// @param healed when the earlier fault was over
+    /// @param next the first entry at the time of the next
+    /// @param ailing of whom nothing was expected, since a fault that never ended kept them out
+    public record Unfinished(SimTime healed, int next, List<PartitionId> ailing)
+            implements Certificate {
+
+        @Override
+        public boolean verify(Trace run) {
+            var trace = NegligibleFaults.hiddenIn(run);
+            var time = trace.get(next).time();
+            return LastFault.interruptedIn(trace).stream()
+                            .anyMatch(
+                                    it -> it.since().at().equals(healed) && it.until().equals(time))
+                    && !Health.before(time, trace, ailing).isHealthy;
+        }
+
+        @Override
+        public List<Fact> facts() {
+            return List.of(new Fact(next, "shards are still unhealthy when the next fault begins"));
+        }
+    }
+
+    /// Whether all shards are healthy, and since when that has been so.
+    private static final class Health {
+        boolean isHealthy = true;
+        SimTime since = SimTime.ZERO;
+
+        static Health before(SimTime until, Trace trace, Collection<PartitionId> ailing) {
+            var health = new Health();
+            ShardHealthTracker.replay(
+                    trace,
+                    partition -> !ailing.contains(partition),
+                    (time, isHealthy) -> {
+                        if (time.isBefore(until) && isHealthy != health.isHealthy) {
+                            health.isHealthy = isHealthy;
+                            health.since = time;
+                        }
+                    });
+            return health;
+        }
+    }
+
     @Override
     public String summary(Finding finding) {
-        return "recovery took " + Quantity.time(finding.length().toNanos());
+        boolean isInterrupted = finding.certificate() instanceof Unfinished;
+        return "recovery took "
+                + (isInterrupted ? "over " : "")
+                + Quantity.time(finding.length().toNanos());
     }
 
     @Override
     public List<Finding> find(History history) {
-        var trace = history.significant();
+        var findings = new ArrayList<Finding>();
+        history.interruptedCalms()
+                .forEach(it -> beforeNextFault(history, it).ifPresent(findings::add));
         var circumstances = history.circumstances();
         var healed = history.lastFault().at();
-        return reachedAt(trace, circumstances.ailing())
-                .filter(well -> well.isAfter(healed.plus(circumstances.usual())))
-                .filter(well -> well.isBefore(healed.plus(circumstances.window())))
-                .filter(_ -> !goesOn(history))
-                .map(well -> finding(trace, healed, well, circumstances))
-                .stream()
-                .toList();
+        reachedAt(history.significant(), circumstances.ailing())
+                .filter(well ->
+                        isSlow(history, new Calm(history.lastFault(), circumstances.end()), well))
+                .ifPresent(well ->
+                        findings.add(
+                                finding(history, healed, well, circumstances.ailing(), false)));
+        return findings;
+    }
+
+    private Optional<Finding> beforeNextFault(History history, Calm calm) {
+        var healed = calm.since().at();
+        var limit = healed.plus(history.circumstances().usual());
+        if (!calm.until().isAfter(limit)) {
+            return Optional.empty();
+        }
+        var ailing = ailingBefore(calm.until(), history);
+        var health = Health.before(calm.until(), history.significant(), ailing);
+        var to = health.isHealthy ? health.since : calm.until();
+        if (!isSlow(history, calm, to)
+                || !health.isHealthy
+                        && (health.since.isAfter(limit) || !recoversAfter(to, history))) {
+            return Optional.empty();
+        }
+        return Optional.of(finding(history, healed, to, ailing, !health.isHealthy));
+    }
+
+    /// A shard that only a later fault keeps out had to recover from the earlier ones.
+    private static List<PartitionId> ailingBefore(SimTime time, History history) {
+        var keptOut = history.circumstances().core().keptOut();
+        var faults =
+                history.disturbances().during(SimTime.ZERO, time).stream()
+                        .filter(it -> it.begin.time().isBefore(time))
+                        .map(it -> it.fault.fault())
+                        .toList();
+        return keptOut.keySet().stream().filter(it -> faults.contains(keptOut.get(it))).toList();
+    }
+
+    /// Shards that stay unhealthy, or wait for an operator, are not just slow.
+    private static boolean recoversAfter(SimTime time, History history) {
+        var trace = history.significant();
+        var well = reachedAt(trace, history.circumstances().ailing());
+        if (well.isEmpty()) {
+            return false;
+        }
+        for (var entry : trace.only(ActionTaken.class)) {
+            if (!entry.time().isBefore(time)
+                    && !entry.time().isAfter(well.get())
+                    && LastFault.isOperatorAction((ActionTaken) entry.what())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static Optional<SimTime> reachedAt(Trace trace, Collection<PartitionId> ailing) {
         return ShardHealthTracker.healthySince(trace, partition -> !ailing.contains(partition));
     }
 
-    /// Whether the system is only well for the moment: in a livelock, or if a partition that flaps
-    /// was unwell less than the bound ago.
-    private static boolean goesOn(History history) {
-        var circumstances = history.circumstances();
+    /// @param to until when shards were unhealthy
+    private static boolean isSlow(History history, Calm calm, SimTime to) {
+        var healed = calm.since().at();
+        return to.isAfter(healed.plus(history.circumstances().usual()))
+                && to.isBefore(healed.plus(history.circumstances().window()))
+                && !goesOn(history, calm.until());
+    }
+
+    /// Whether the system is at best well for the moment: in a livelock, or if a partition that
+    /// flaps was unwell less than the bound ago.
+    private static boolean goesOn(History history, SimTime time) {
+        var bound = history.circumstances().bound();
         var livelocks = new RecoveryLivelock().find(history).stream();
         var flaps = new Flapping().find(history).stream();
-        return livelocks.anyMatch(livelock -> livelock.to().equals(circumstances.end()))
+        return livelocks.anyMatch(livelock -> livelock.to().equals(time))
                 || flaps.anyMatch(
-                        flap -> flap.to().plus(circumstances.bound()).isAfter(circumstances.end()));
+                        flap -> flap.from().isBefore(time) && flap.to().plus(bound).isAfter(time));
     }
 
     private Finding finding(
-            Trace trace, SimTime healed, SimTime well, Circumstances circumstances) {
+            History history,
+            SimTime healed,
+            SimTime to,
+            Collection<PartitionId> ailing,
+            boolean isInterrupted) {
+        var circumstances = history.circumstances();
         int entry = 0;
-        while (trace.get(entry).time().isBefore(well)) {
+        while (history.significant().get(entry).time().isBefore(to)) {
             entry++;
         }
         return new Finding(
                 name(),
                 healed,
-                well,
+                to,
                 entry,
-                "all shards were healthy %s after the last fault, later than %sthe bound of %s (%s)"
+                "%s %s after %s, later than %sthe bound of %s (%s)"
                         .formatted(
-                                Quantity.time(well.since(healed).toNanos()),
+                                isInterrupted
+                                        ? "shards were still unhealthy"
+                                        : "all shards were healthy",
+                                Quantity.time(to.since(healed).toNanos()),
+                                healed.equals(history.lastFault().at())
+                                        ? "the last fault"
+                                        : "the disturbance at " + healed,
                                 circumstances.usualInWords(),
                                 Quantity.time(circumstances.drain().toNanos()),
                                 circumstances.sum()),
-                new Late(healed, entry, List.copyOf(circumstances.ailing())));
+                isInterrupted
+                        ? new Unfinished(healed, entry, List.copyOf(ailing))
+                        : new Late(healed, entry, List.copyOf(ailing)));
     }
 }

@@ -24,15 +24,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// Recovery got on, but one partition did not: after the last fault on it, with a majority up in
+/// Recovery got on, but one partition did not: with no fault on it, and with a majority up in
 /// truth, it had failed and no attempt to recover it entered a phase, while for at least twice the
 /// bound others were recovered. If they were for more than the bound when the run ended, it is
 /// suspected. Where no partition gets on it is [RecoveryLivelock]; what was left to an operator
 /// after all attempts had failed had its share.
 @Definition(
         "one shard is never recovered while other shards are\n"
-            + "after the last fault on it, while a majority is actually up, a failed shard enters"
-            + " no recovery phase for W, although other shards are recovered during that time")
+                + "with no fault on it, while a majority is actually up, a failed shard enters"
+                + " no recovery phase for W, although other shards are recovered during that time")
 public record Starvation() implements Diagnosis {
 
     @Override
@@ -174,9 +174,17 @@ public record Starvation() implements Diagnosis {
             if (to.since(wait.from).compareTo(circumstances.drain()) < 0) {
                 return;
             }
-            var lastPassed = trace.get(others.getLast()).time();
-            var excused = faults.get().lastOn(partition, lastPassed);
-            var from = wait.from.isBefore(excused) ? excused : wait.from;
+            // A later fault on the shard does not excuse a wait that was too long already.
+            var lastPassed =
+                    others.reversed().stream()
+                            .map(it -> trace.get(it).time())
+                            .filter(it ->
+                                    !it.isBefore(
+                                            unexcusedSince(partition, wait, it)
+                                                    .plus(circumstances.window())))
+                            .findFirst()
+                            .orElse(trace.get(others.getLast()).time());
+            var from = unexcusedSince(partition, wait, lastPassed);
             var passed = lastPassed.since(from);
             boolean isLong = passed.compareTo(circumstances.window()) >= 0;
             boolean isSuspect = atEnd && passed.compareTo(circumstances.drain()) >= 0;
@@ -192,6 +200,11 @@ public record Starvation() implements Diagnosis {
                                 sentence(partition, others.size(), to.since(from)),
                                 new Passed(partition, wait.since, until, List.copyOf(others))));
             }
+        }
+
+        private SimTime unexcusedSince(PartitionId partition, Wait wait, SimTime time) {
+            var excused = faults.get().lastOn(partition, time);
+            return wait.from.isBefore(excused) ? excused : wait.from;
         }
 
         private String sentence(PartitionId partition, int others, Duration waited) {

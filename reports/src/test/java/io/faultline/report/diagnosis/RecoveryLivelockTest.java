@@ -321,6 +321,17 @@ class RecoveryLivelockTest {
     }
 
     @Test
+    void aLaterFaultHidesNoCycle() {
+        var loss = new FaultInjected(0, "message-loss", "", List.of(p(2)));
+        var story = failingAt(IntStream.of(1000, 1400, 1800, 2200)).at(2_500, loss);
+
+        assertThat(only(story).certificate().inShort(story.trace()))
+                .contains("a cycle of 3 states repeats: 4 iterations until the next fault");
+        assertThat(labels(failingAt(IntStream.of(1000, 1400, 1800, 2200)).at(4_000, loss)))
+                .doesNotContain("recovery-livelock{spinning}");
+    }
+
+    @Test
     void aForgedCycleIsRefused() {
         var story = ring(11);
         var lasso = (LassoSearch.Lasso) only(story).certificate();

@@ -146,6 +146,17 @@ class RetryStormTest {
         assertThat(findings(breakersOpenUntil(RUN_SECONDS - 20))).isEmpty();
     }
 
+    @Test
+    void aLaterFaultHidesNoStorm() {
+        var restart = new FaultInjected(1, "restart", "", List.of(p(0)));
+
+        assertThat(findings(simulateLoad(28, 2).at(89_900, restart)))
+                .singleElement()
+                .matches(Finding::isCertain)
+                .returns(time(89_900), Finding::to);
+        assertThat(findings(simulateLoad(15, 2).at(89_900, restart))).isEmpty();
+    }
+
     /// With fewer requests or without retries the backlog becomes smaller, and at last it is gone.
     @Test
     void aSystemThatRecoversByItselfHasNoStormHoweverLongItTakes() {

@@ -8,7 +8,10 @@ import static io.faultline.report.diagnosis.Story.p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.cluster.StatusReason;
+import io.faultline.model.observation.Observed.DownCause;
+import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.PartitionDown;
 
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +58,61 @@ class SlowTest {
     @Test
     void whatNeverEndsIsNotSlow() {
         assertThat(found(Story.of(3).fails(300, 1))).isEmpty();
+    }
+
+    private static Story recovering() {
+        return Story.of(3)
+                .at(100, new FaultInjected(0, "crash", "", List.of(p(1))))
+                .fails(300, 1)
+                .begins(400, 1, 1);
+    }
+
+    private static Story disturbed(Story story, double millis) {
+        return story.at(millis, new FaultInjected(1, "message-loss", "", List.of(p(2))))
+                .at(millis + 50, new FaultHealed(1, "message-loss"));
+    }
+
+    @Test
+    void aLaterFaultHidesNoSlowRecovery() {
+        assertThat(found(disturbed(recovering().succeeds(1_500, 1, 1), 5_000)))
+                .singleElement()
+                .extracting(Finding::sentence)
+                .asString()
+                .startsWith("all shards were healthy 1.400s after the disturbance at 0.100s,");
+        assertThat(found(disturbed(recovering().succeeds(1_100, 1, 1), 5_000))).isEmpty();
+    }
+
+    @Test
+    void aFaultThatInterruptsARecoveryExcusesItOnlyWithinTheBound() {
+        assertThat(found(disturbed(recovering(), 1_300).succeeds(1_500, 1, 1)))
+                .singleElement()
+                .returns("recovery took over 1.200s", Finding::summary);
+        assertThat(found(disturbed(recovering(), 1_000).succeeds(1_500, 1, 1))).isEmpty();
+    }
+
+    @Test
+    void whatIsInterruptedAndNeverEndsIsNotSlow() {
+        assertThat(found(disturbed(recovering(), 1_300))).isEmpty();
+    }
+
+    @Test
+    void theBoundDoesNotRunWhileAFaultIsActive() {
+        var story = disturbed(recovering(), 1_300).at(1_400, new FaultHealed(0, "crash"));
+
+        assertThat(found(story.succeeds(1_500, 1, 1))).isEmpty();
+    }
+
+    @Test
+    void aShardThatALaterFaultKeepsOutHadToRecoverFromTheEarlierOne() {
+        var story =
+                Story.of(3)
+                        .at(50, new FaultInjected(0, "crash", "", List.of(p(1))))
+                        .at(100, new FaultHealed(0, "crash"))
+                        .failsAndRecovers(300, 1, 1_200)
+                        .at(5_000, new FaultInjected(1, "isolation", "", List.of(p(1))))
+                        .at(5_000, new PartitionDown(p(1), DownCause.CUT_OFF));
+
+        assertThat(found(story)).hasSize(1);
     }
 
     /// A partition that flaps to the end is well at the end by accident.

@@ -52,6 +52,16 @@ class StarvationTest {
     }
 
     @Test
+    void aLaterFaultOnTheShardExcusesOnlyAWaitThatWasShorterThanTheWindow() {
+        var loss = new FaultInjected(0, "message-loss", "", List.of(p(0)));
+
+        assertThat(found(passed(2_400).at(2_600, loss).failsAndRecovers(2_700, 1, 100)))
+                .singleElement()
+                .matches(Finding::isCertain);
+        assertThat(found(passed(1_200).at(2_600, loss).failsAndRecovers(2_700, 1, 100))).isEmpty();
+    }
+
+    @Test
     void whoHasHisTurnDoesNotStarve() {
         assertThat(found(passed(1_800).begins(1_900, 0, 1).succeeds(2_000, 0, 1))).isEmpty();
     }
