@@ -4,6 +4,7 @@ import io.faultline.kernel.random.Constant;
 import io.faultline.model.Kind;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.PlannedCrashes;
 import io.faultline.model.fault.CallFault;
 import io.faultline.model.fault.ConnectionDelay;
 import io.faultline.model.fault.ConnectionReset;
@@ -55,7 +56,7 @@ final class TrialFaults {
     private static final Duration INSTANT = Duration.ofMillis(1);
 
     /// An acknowledgement dies with a consumer that is killed at the same instant.
-    private static final Duration JUST_AFTER = Duration.ofNanos(1000);
+    private static final Duration JUST_AFTER = Duration.ofNanos(PlannedCrashes.MAX_HALT_NANOS);
 
     /// None of these but the long errors takes more than this part of chaos.
     private static final int CHAOS_DIVISOR = 5;
