@@ -1,6 +1,7 @@
 package io.faultline.scenario;
 
 import io.faultline.kernel.Hashed;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.CallFault;
 import io.faultline.model.fault.OwnFault;
 import io.faultline.model.fault.Restart;
@@ -8,11 +9,13 @@ import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
 import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
+import io.faultline.model.runtime.net.AimedCall;
 import io.faultline.report.metric.EntityMetrics;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Metrics;
 import io.faultline.scenario.format.Own;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,19 +32,25 @@ public record NeededEvents(Scenario scenario) {
                 || isNamed(CallObserved.class);
     }
 
-    /// The names of the calls at which it aims, or for which it waits.
-    public List<String> callNames() {
-        var aimed =
-                scenario.faults().stream()
-                        .flatMap(it ->
-                                it.fault() instanceof CallFault fault
-                                        ? fault.call().stream()
-                                        : Stream.empty());
-        var awaited =
-                scenario.patterns()
-                        .filter(it -> CallObserved.class.isAssignableFrom(it.kind()))
-                        .map(it -> String.valueOf(it.values().get("call")));
-        return Stream.concat(aimed, awaited).distinct().toList();
+    /// The calls at which it aims, or for which it waits.
+    public List<AimedCall> aimedCalls() {
+        var calls = new ArrayList<AimedCall>();
+        for (var planned : scenario.faults()) {
+            if (planned.fault() instanceof CallFault fault && fault.call().isPresent()) {
+                var callees = fault.to().nodes().stream().map(NodeId::name).toList();
+                calls.add(new AimedCall(fault.call().get(), callees));
+            }
+        }
+        scenario.patterns()
+                .filter(it -> CallObserved.class.isAssignableFrom(it.kind()))
+                .map(it ->
+                        new AimedCall(
+                                String.valueOf(it.values().get("call")),
+                                Stream.ofNullable(it.values().get("to"))
+                                        .map(String::valueOf)
+                                        .toList()))
+                .forEach(calls::add);
+        return calls;
     }
 
     /// Whether a fault can strike before chaos.

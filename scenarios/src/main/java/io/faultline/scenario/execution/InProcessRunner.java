@@ -270,7 +270,7 @@ public final class InProcessRunner implements SimulationRunner {
             NameService.of(world).observeReceivedSizes(sizes);
         }
         if (new NeededEvents(scenario).includeCalls()) {
-            NameService.of(world).observeCalls().keepNames(new NeededEvents(scenario).callNames());
+            NameService.of(world).observeCalls().keepNames(new NeededEvents(scenario).aimedCalls());
         }
         if (scenario.faults().stream().anyMatch(it -> it.fault() instanceof ErrorReply)) {
             NameService.of(world).proxyHttpCalls();

@@ -63,7 +63,7 @@ final class BrokerCalls implements BrokerReader.Listener {
         this.client = client;
         this.broker = broker;
         reader = new BrokerReader(log.destinations(), this);
-        if (!log.readsBrokerAt(port)) {
+        if (!log.readsBrokerAt(broker, port)) {
             reader.giveUp();
         }
     }

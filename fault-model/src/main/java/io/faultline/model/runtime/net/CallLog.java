@@ -43,7 +43,7 @@ public final class CallLog {
     private final Map<NodeId, HttpRoutes> routesByCallee = new HashMap<>();
     private final Map<Content, List<Trace.Entry>> firstCalls = new HashMap<>();
 
-    private List<String> keptNames = List.of();
+    private List<AimedCall> aimedCalls = List.of();
     private final Destinations destinations = new Destinations();
 
     private final Redeliveries redeliveries = new Redeliveries(trace, destinations);
@@ -219,13 +219,13 @@ public final class CallLog {
     }
 
     /// A scenario may aim at the names that messages have if their broker's protocol is not read.
-    public void keepNames(List<String> names) {
-        keptNames = List.copyOf(names);
+    public void keepNames(List<AimedCall> calls) {
+        aimedCalls = List.copyOf(calls);
     }
 
-    boolean readsBrokerAt(int port) {
-        return keptNames.isEmpty()
-                || keptNames.stream().noneMatch(it -> CallReader.namesMessageOfBroker(it, port));
+    boolean readsBrokerAt(NodeId broker, int port) {
+        return aimedCalls.isEmpty()
+                || aimedCalls.stream().noneMatch(it -> it.isEarlierNameAt(broker, port));
     }
 
     Destinations destinations() {

@@ -99,6 +99,11 @@ public final class CallReader {
                 .toList();
     }
 
+    /// Whether a call of NATS has this name too, although it usually belongs to Redis or HTTP.
+    public static boolean isSharedWithNats(String name) {
+        return "PING".equals(name) || "CONNECT".equals(name);
+    }
+
     /// Whether this reader gives such a name to the messages of a broker that listens on a port.
     public static boolean namesMessageOfBroker(String name, int port) {
         return NATS_VERBS.contains(name) || name.contains("port " + port + ",");
