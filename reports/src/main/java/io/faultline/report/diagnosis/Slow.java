@@ -28,7 +28,7 @@ import java.util.Optional;
             + " shorter than W. Not reported for a system that is in a livelock or has flapped"
             + " within the last B. The time after each earlier disturbance is checked too, until"
             + " the next fault begins; shards that are still unhealthy then count if the limit has"
-            + " passed")
+            + " passed. After a recovery that takes longer than W, `never: [slow]` is inconclusive")
 public record Slow() implements Diagnosis {
 
     @Override
@@ -43,8 +43,26 @@ public record Slow() implements Diagnosis {
 
     @Override
     public DiagnosisScope searched(History history) {
+        var calms = new ArrayList<>(history.interruptedCalms());
+        calms.add(new Calm(history.lastFault(), history.circumstances().end()));
+        if (calms.stream().anyMatch(it -> isWorseThanSlow(history, it))) {
+            return DiagnosisScope.unchecked(
+                    "a recovery took over twice the bound; give recovery.latency a threshold");
+        }
         return history.unlessEndedEarly(
                 history.circumstances().window(), history.searchedAfterFaults());
+    }
+
+    /// Whether shards stayed unhealthy from within the bound until twice the bound had passed.
+    private static boolean isWorseThanSlow(History history, Calm calm) {
+        var healed = calm.since().at();
+        var limit = healed.plus(history.circumstances().window());
+        if (limit.isAfter(calm.until())) {
+            return false;
+        }
+        var health = Health.before(limit, history.significant(), ailingBefore(limit, history));
+        return !health.isHealthy
+                && !health.since.isAfter(healed.plus(history.circumstances().usual()));
     }
 
     /// From when on all was healthy.

@@ -34,6 +34,11 @@ class SlowTest {
         return findings;
     }
 
+    private static String scopeOf(Story story) {
+        var trace = story.trace();
+        return new Slow().searched(new History(trace, Story.circumstances(trace))).toString();
+    }
+
     @Test
     void whatTakesLongerThanTheBoundIsSlow() {
         var found = found(1_500);
@@ -53,6 +58,11 @@ class SlowTest {
     @Test
     void whatTakesTwiceAsLongIsWorseThanSlow() {
         assertThat(found(2_100)).isEmpty();
+        assertThat(scopeOf(recovering().succeeds(2_200, 1, 1)))
+                .startsWith("not checked because a recovery took over twice");
+        assertThat(scopeOf(disturbed(recovering().succeeds(2_200, 1, 1), 5_000)))
+                .startsWith("not checked");
+        assertThat(scopeOf(recovering().succeeds(1_100, 1, 1))).startsWith("not found");
     }
 
     @Test
