@@ -34,7 +34,7 @@ public record StruckCall(Trace.Entry entry, String sentence, Optional<Integer> r
     private static final int MAX_DESCRIBED = 3;
 
     /// Those of a run, in order.
-    static List<StruckCall> in(Trace trace, RunTimeline timeline) {
+    public static List<StruckCall> in(Trace trace, RunTimeline timeline) {
         if (!trace.has(CallSent.class)) {
             return List.of();
         }
@@ -108,7 +108,7 @@ public record StruckCall(Trace.Entry entry, String sentence, Optional<Integer> r
                 + (fault.hosts().isEmpty() ? "" : " of " + String.join(", ", fault.hosts()));
     }
 
-    CallObserved call() {
+    public CallObserved call() {
         return (CallObserved) entry.what();
     }
 

@@ -1,6 +1,7 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.model.fault.AddressChange;
+import io.faultline.model.fault.ErrorReply;
 import io.faultline.model.fault.Fault;
 import io.faultline.report.baseline.Degradation;
 import io.faultline.report.diagnosis.ProgramHistory;
@@ -119,7 +120,10 @@ final class DefaultProgressBound {
                                         - since)
                         .reduce(0, Math::max);
         long backoff = nextRetry - since + RECOVERY_AFTER_BACKOFF_NANOS;
-        return Math.max(MIN_BOUND_NANOS, backoff) + longestFaultFreeWait.orElse(0) + lingering;
+        return Math.max(MIN_BOUND_NANOS, backoff)
+                + longestFaultFreeWait.orElse(0)
+                + lingering
+                + retryAfterNanos();
     }
 
     /// For how long writes may fail after the last outage while reads succeed.
@@ -129,8 +133,21 @@ final class DefaultProgressBound {
                         ? 0
                         : disruptions.getLast().length();
         return Math.max(
-                MIN_WRITE_BOUND_NANOS,
-                Math.min(outage, MAX_BACKOFF_NANOS) + RECOVERY_AFTER_BACKOFF_NANOS);
+                        MIN_WRITE_BOUND_NANOS,
+                        Math.min(outage, MAX_BACKOFF_NANOS) + RECOVERY_AFTER_BACKOFF_NANOS)
+                + retryAfterNanos();
+    }
+
+    /// The longest pause that an error response has asked its caller for.
+    private long retryAfterNanos() {
+        long longest = 0;
+        for (var it : timeline.injections()) {
+            if (it.tookEffect()
+                    && faults.get(it.injection().fault()).fault() instanceof ErrorReply error) {
+                longest = Math.max(longest, error.retryAfter().orElse(Duration.ZERO).toNanos());
+            }
+        }
+        return longest;
     }
 
     /// The first fault that had damaged stored data by a given time.

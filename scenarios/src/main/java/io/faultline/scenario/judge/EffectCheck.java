@@ -164,7 +164,20 @@ final class EffectCheck {
 
     private boolean isComplete(EffectReport found) {
         return found.isConclusive(run.expectations().tolerates())
-                && episodesOf(found.comparedFaults().stream()) == effectiveEpisodes();
+                && episodesOf(found.comparedFaults().stream()) == effectiveEpisodes()
+                && !strikesOnlyLeftOutCalls(found);
+    }
+
+    /// What such faults may have lost or repeated is exactly what was not compared.
+    private boolean strikesOnlyLeftOutCalls(EffectReport found) {
+        var struck = StruckCall.in(run.trace(), run.timeline());
+        return !struck.isEmpty()
+                && struck.size() >= run.timeline().faults().size()
+                && struck.stream()
+                        .map(StruckCall::call)
+                        .allMatch(it ->
+                                settings.mayHideEffectsOf(
+                                        it.from().name(), it.to().name(), it.call(), found));
     }
 
     private String describeCoverage() {
@@ -187,6 +200,11 @@ final class EffectCheck {
                                     Quantity.count(effectiveEpisodes(), "episode")));
         }
         parts.addAll(settings.describeGaps(found));
+        if (found.isConclusive(run.expectations().tolerates()) && strikesOnlyLeftOutCalls(found)) {
+            parts.add(
+                    "every fault struck a call with effects that were left out; add a check that"
+                            + " reads them");
+        }
         return Printable.sanitize(String.join("; ", parts));
     }
 

@@ -26,6 +26,7 @@ import io.faultline.scenario.execution.SimulationOutput;
 import io.faultline.scenario.program.ImageProgram;
 import io.faultline.scenario.program.PreparedPrograms;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -35,6 +36,8 @@ import java.util.stream.Collectors;
 
 /// Judges unmodified programs.
 final class ProgramJudge extends HostJudge {
+    /// For so long after a fault, a consumer may still fail because a dependency is starting.
+    private static final long FAULT_AFTERMATH_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final Programs programs;
 
@@ -101,9 +104,18 @@ final class ProgramJudge extends HostJudge {
     }
 
     private static List<CallObserved> dueRedeliveries(FinishedRun run) {
+        long end = run.endTime().nanos();
+        if (DueRedeliveries.in(run.trace(), Long.MAX_VALUE, end).isEmpty()) {
+            return List.of();
+        }
         long faultsEnd =
-                run.timeline().faults().stream().mapToLong(FaultPeriod::to).max().orElse(-1);
-        return DueRedeliveries.in(run.trace(), faultsEnd, run.endTime().nanos());
+                run.timeline().faults().stream().mapToLong(FaultPeriod::to).max().orElse(0);
+        // A fault without an end waits for its call.
+        for (var struck : StruckCall.in(run.trace(), run.timeline())) {
+            faultsEnd = Math.max(faultsEnd, struck.entry().time().nanos());
+        }
+        return DueRedeliveries.in(
+                run.trace(), Math.min(faultsEnd, end) + FAULT_AFTERMATH_NANOS, end);
     }
 
     private static Judgement neverRedelivered(CallObserved due) {

@@ -266,6 +266,15 @@ class ComparedStoresTest {
     }
 
     @Tag("slow")
+    @Test
+    void aRunThatStrikesOnlyAWriteThatIsLeftOutIsInconclusive() {
+        var judgement = judgement(runWithRedis("always", "DECR"), "same-effects");
+
+        assertThat(judgement.answer()).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(judgement.finding()).contains("every fault struck a call with effects that");
+    }
+
+    @Tag("slow")
     @Tag("servers")
     @Test
     void aCappedListIsNamedAndNoDifference() {

@@ -48,7 +48,7 @@ class ClientProgressCheckTest {
     private static final String OK_OUTCOME = "returned";
     private static final String ERROR_OUTCOME = "has no answer: java.io.IOException: no leader";
     private static final List<String> FAULT_KINDS =
-            List.of("isolation", "wipe", "address-change", "restart");
+            List.of("isolation", "wipe", "address-change", "restart", "error-reply");
 
     private static final Scenario DEFAULT_SCENARIO = scenario("{}");
     private static final Scenario STRICT_SCENARIO = scenario("{ progress: 5s }");
@@ -71,6 +71,7 @@ class ClientProgressCheckTest {
                   - { at: 1s, wipe: { nodes: [server] } }
                   - { at: 1s, for: 1s, address-change: { nodes: [server] } }
                   - { at: 1s, restart: { nodes: [server], takes: 1s } }
+                - { at: 1s, for: 1s, error-reply: { status: 429, retryAfter: 45s } }
                 expect: %s
                 """
                         .formatted(expect));
@@ -167,6 +168,18 @@ class ClientProgressCheckTest {
 
     private static Story storyWithFault() {
         return storyWithFault("isolation");
+    }
+
+    @Test
+    void aServiceMayWaitForAsLongAsRetryAfterAsksButNotForEver() {
+        var patient =
+                storyWithFault("error-reply")
+                        .writes(10, 57, ERROR_OUTCOME)
+                        .writes(57, 150, OK_OUTCOME);
+        var stuck = storyWithFault("error-reply").writes(10, 150, ERROR_OUTCOME);
+
+        assertThat(patient.answer(150)).contains(Answer.HELD);
+        assertThat(stuck.answer(150)).contains(Answer.VIOLATED);
     }
 
     @Test

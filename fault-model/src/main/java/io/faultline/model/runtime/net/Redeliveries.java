@@ -37,6 +37,9 @@ final class Redeliveries {
     private final Map<BrokerCalls, Delivery> reserving = new LinkedHashMap<>();
     private final Map<BrokerCalls, Delivery> abandoned = new LinkedHashMap<>();
 
+    /// As last annotated; null if there was none.
+    private Delivery oldestOpen;
+
     private record Position(Consumer consumer, long sequence) {
         Position(StreamMessage message) {
             this(message.consumer(), message.sequence());
@@ -81,7 +84,7 @@ final class Redeliveries {
                         .removeIf(it ->
                                 it.getValue().call().to().equals(delivery.call().to())
                                         && replaces(message.consumer(), it.getKey().consumer));
-        if (hasReplaced || due.size() != dueBefore) {
+        if (hasReplaced || due.size() != dueBefore || findOldestOpen() != oldestOpen) {
             annotate();
         }
     }
@@ -123,7 +126,7 @@ final class Redeliveries {
         } else {
             due.remove(position);
         }
-        if (due.size() != dueBefore) {
+        if (due.size() != dueBefore || findOldestOpen() != oldestOpen) {
             annotate();
         }
     }
@@ -181,10 +184,25 @@ final class Redeliveries {
                         .filter(it -> needsAcknowledgements(it.getKey().consumer))
                         .map(Map.Entry::getValue);
         var deliveries = new ArrayList<>(ofStreams.toList());
+        oldestOpen = findOldestOpen();
+        if (oldestOpen != null) {
+            deliveries.add(oldestOpen);
+        }
         deliveries.addAll(abandoned.values());
         groups.windows().forEach(it -> deliveries.add(it.toDelivery()));
         unstored.windows().forEach(it -> deliveries.add(it.toDelivery()));
         new DueRedeliveries(List.copyOf(deliveries)).attachTo(trace);
+    }
+
+    /// A live consumer may never acknowledge a message, as when its handler only logs an error. The
+    /// oldest stands for all; null if there is none.
+    private Delivery findOldestOpen() {
+        for (var it : unacknowledged.entrySet()) {
+            if (needsAcknowledgements(it.getKey().consumer)) {
+                return it.getValue().delivery;
+            }
+        }
+        return null;
     }
 
     private boolean needsAcknowledgements(Consumer consumer) {

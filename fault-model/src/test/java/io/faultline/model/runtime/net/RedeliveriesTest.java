@@ -172,11 +172,14 @@ class RedeliveriesTest {
     }
 
     @Test
-    void aRefusedMessageIsAwaitedUntilItComesAgain() throws IOException {
-        replay("nats.txt", 1, NATS_REDELIVERED - 1);
+    void aLiveConsumersMessageIsAwaitedUntilItIsAcknowledged() throws IOException {
+        replay("nats.txt", 1, NATS_DELIVERED);
         assertThat(awaitedIn(600)).containsExactly("deliver ORDERS");
 
-        replay("nats.txt", NATS_REDELIVERED, NATS_REDELIVERED);
+        replay("nats.txt", NATS_DELIVERED + 1, NATS_REDELIVERED - 1);
+        assertThat(awaitedIn(600)).as("after its refusal").containsExactly("deliver ORDERS");
+
+        replay("nats.txt", NATS_REDELIVERED, NATS_ACKNOWLEDGED);
         assertThat(awaitedIn(0)).isEmpty();
     }
 
