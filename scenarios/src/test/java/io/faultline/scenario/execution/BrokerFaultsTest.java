@@ -120,7 +120,7 @@ class BrokerFaultsTest {
                     slow   | "ack_policy":"explicit"                 | true
                     slow   | "ack_policy":"none"                     | false
                     slow   | "ack_policy":"explicit","max_deliver":1 | false
-                    worker | "ack_policy":"explicit"                 | false
+                    worker | "ack_policy":"explicit"                 | true
                     silent | "ack_policy":"none"                     | false
                     """)
     void aRunIsInconclusiveOnlyIfAMessageThatIsDueNeverComes(

@@ -71,7 +71,7 @@ class ClientProgressCheckTest {
                   - { at: 1s, wipe: { nodes: [server] } }
                   - { at: 1s, for: 1s, address-change: { nodes: [server] } }
                   - { at: 1s, restart: { nodes: [server], takes: 1s } }
-                - { at: 1s, for: 1s, error-reply: { status: 429, retryAfter: 45s } }
+                  - { at: 1s, for: 1s, error-reply: { status: 429, retryAfter: 45s } }
                 expect: %s
                 """
                         .formatted(expect));

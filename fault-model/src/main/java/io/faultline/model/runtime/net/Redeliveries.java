@@ -1,4 +1,5 @@
 package io.faultline.model.runtime.net;
+import io.faultline.kernel.entity.Kronos;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
@@ -15,19 +16,23 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /// Keeps the [DueRedeliveries] of a run up to date. JetStream repeats a delivery after `AckWait`,
 /// and an AMQP broker once it notices that the consumer is gone.
 final class Redeliveries {
+    /// Longer than a run goes on for a redelivery.
+    private static final long MAX_OPEN_NANOS = Duration.ofMinutes(10).toNanos();
+
     private final Trace trace;
     private final Destinations destinations;
     private final ConsumerGroups groups = new ConsumerGroups(this::annotate);
     private final UnstoredAcknowledgements unstored = new UnstoredAcknowledgements(this::annotate);
 
     // Of JetStream. A message is in at most one of these.
-    private final Map<Position, Open> unacknowledged = new LinkedHashMap<>();
+    private final SequencedMap<Position, Open> unacknowledged = new LinkedHashMap<>();
     private final Map<Position, Delivery> due = new LinkedHashMap<>();
 
     /// Without its policy, only this shows that a consumer needs to. Looked up, never iterated.
@@ -37,8 +42,7 @@ final class Redeliveries {
     private final Map<BrokerCalls, Delivery> reserving = new LinkedHashMap<>();
     private final Map<BrokerCalls, Delivery> abandoned = new LinkedHashMap<>();
 
-    /// As last annotated; null if there was none.
-    private Delivery oldestOpen;
+    
 
     private record Position(Consumer consumer, long sequence) {
         Position(StreamMessage message) {
@@ -68,7 +72,6 @@ final class Redeliveries {
     /// @param canArrive false if the consumer's end of the connection is gone
     void onDelivery(
             StreamMessage message, Delivery delivery, BrokerCalls connection, boolean canArrive) {
-        int dueBefore = due.size();
         var position = new Position(message);
         unacknowledged.remove(position);
         if (message.deliveries() >= policyOf(message.consumer()).maxDeliveries()) {
@@ -79,14 +82,11 @@ final class Redeliveries {
         } else {
             due.putIfAbsent(position, delivery);
         }
-        boolean hasReplaced =
-                due.entrySet()
-                        .removeIf(it ->
-                                it.getValue().call().to().equals(delivery.call().to())
-                                        && replaces(message.consumer(), it.getKey().consumer));
-        if (hasReplaced || due.size() != dueBefore || findOldestOpen() != oldestOpen) {
-            annotate();
-        }
+        due.entrySet()
+                .removeIf(it ->
+                        it.getValue().call().to().equals(delivery.call().to())
+                                && replaces(message.consumer(), it.getKey().consumer));
+        annotate();
     }
 
     /// A restarted client does not return to its ephemeral consumer.
@@ -104,7 +104,7 @@ final class Redeliveries {
 
     /// The broker has read it.
     void onAcknowledged(StreamMessage message) {
-        int dueBefore = due.size();
+        
         var position = new Position(message);
         var policy = policyOf(message.consumer());
         var open = unacknowledged.remove(position);
@@ -126,9 +126,7 @@ final class Redeliveries {
         } else {
             due.remove(position);
         }
-        if (due.size() != dueBefore || findOldestOpen() != oldestOpen) {
-            annotate();
-        }
+        annotate();
     }
 
     /// A delivery that no other consumer gets while its connection is open.
@@ -184,25 +182,28 @@ final class Redeliveries {
                         .filter(it -> needsAcknowledgements(it.getKey().consumer))
                         .map(Map.Entry::getValue);
         var deliveries = new ArrayList<>(ofStreams.toList());
-        oldestOpen = findOldestOpen();
-        if (oldestOpen != null) {
-            deliveries.add(oldestOpen);
-        }
+        addOpen(deliveries);
         deliveries.addAll(abandoned.values());
         groups.windows().forEach(it -> deliveries.add(it.toDelivery()));
         unstored.windows().forEach(it -> deliveries.add(it.toDelivery()));
         new DueRedeliveries(List.copyOf(deliveries)).attachTo(trace);
     }
 
-    /// A live consumer may never acknowledge a message, as when its handler only logs an error. The
-    /// oldest stands for all; null if there is none.
-    private Delivery findOldestOpen() {
-        for (var it : unacknowledged.entrySet()) {
-            if (needsAcknowledgements(it.getKey().consumer)) {
-                return it.getValue().delivery;
+    /// A live consumer may never acknowledge a message, as when its handler only logs an error. It
+    /// may also have unsubscribed, so the wait ends after `AckWait`.
+    private void addOpen(List<Delivery> deliveries) {
+        long now = Kronos.currentTime();
+        for (var it : unacknowledged.reversed().entrySet()) {
+            var consumer = it.getKey().consumer;
+            var delivery = it.getValue().delivery;
+            if (now - delivery.nanos() > MAX_OPEN_NANOS) {
+                return;
+            }
+            long until = delivery.nanos() + policyOf(consumer).ackWait().toNanos() + RedeliveryWindow.MARGIN_NANOS;
+            if (now < until && needsAcknowledgements(consumer)) {
+                deliveries.add(new Delivery(delivery.call(), delivery.nanos(), until));
             }
         }
-        return null;
     }
 
     private boolean needsAcknowledgements(Consumer consumer) {

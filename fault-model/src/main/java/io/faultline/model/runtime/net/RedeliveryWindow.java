@@ -11,7 +11,7 @@ import java.time.Duration;
 /// @param latest stands for all such deliveries
 record RedeliveryWindow(Delivery latest, long timeoutEnd, long end, boolean hasResumed) {
     /// For one more attempt to subscribe, which common clients make every 5 s, and for the work.
-    private static final long MARGIN_NANOS = Duration.ofSeconds(6).toNanos();
+    static final long MARGIN_NANOS = Duration.ofSeconds(6).toNanos();
 
     /// A consumer may never resume, or do so at another broker.
     private static final long MAX_ABSENCE_NANOS = Duration.ofMinutes(1).toNanos();

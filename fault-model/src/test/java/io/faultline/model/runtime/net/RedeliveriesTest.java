@@ -174,7 +174,7 @@ class RedeliveriesTest {
     @Test
     void aLiveConsumersMessageIsAwaitedUntilItIsAcknowledged() throws IOException {
         replay("nats.txt", 1, NATS_DELIVERED);
-        assertThat(awaitedIn(600)).containsExactly("deliver ORDERS");
+        assertAwaitedFor(36, "deliver ORDERS");
 
         replay("nats.txt", NATS_DELIVERED + 1, NATS_REDELIVERED - 1);
         assertThat(awaitedIn(600)).as("after its refusal").containsExactly("deliver ORDERS");
