@@ -63,7 +63,7 @@ final class DelayTrend {
                         .filter(it -> it.acknowledgedAt() >= trigger.to())
                         .filter(it -> it.isSeen() || baseline.isLate(it))
                         .toList();
-        stragglers = findOvertaken(FAR_BEHIND_NANOS);
+        stragglers = unlessUsual(findOvertaken(FAR_BEHIND_NANOS));
         hasRelapsed = visibility.isWatched() && findRelapse();
         tail = lateTail();
     }
@@ -170,7 +170,7 @@ final class DelayTrend {
         return true;
     }
 
-    /// The writes that stay late while later ones are in time, unless that is usual.
+    /// The writes that stay late while later ones are in time.
     ///
     /// @param marginNanos by how much they must exceed the limit
     private List<Write> findOvertaken(long marginNanos) {
@@ -184,9 +184,38 @@ final class DelayTrend {
                 found.add(write);
             }
         }
-        return found.isEmpty() || !visibility.isWatched() || isUsual(found.size())
-                ? List.of()
-                : found.reversed();
+        return visibility.isWatched() ? found.reversed() : List.of();
+    }
+
+    private List<Write> unlessUsual(List<Write> late) {
+        return late.isEmpty() || isUsual(late.size()) ? List.of() : late;
+    }
+
+    /// The overtaken writes that piled up for as long as the load lasted and appeared only after
+    /// it, as under a worker that is too slow and takes the newest job first. Retried jobs differ:
+    /// they also appear during the load, and as far apart as they were made.
+    List<Write> starved() {
+        var overtaken = findOvertaken(FAR_BEHIND_NANOS);
+        long longest =
+                overtaken.stream()
+                        .filter(it -> it.seenAt() <= loadEndNanos())
+                        .mapToLong(Write::delayNanos)
+                        .reduce(baseline.limitNanos() + FAR_BEHIND_NANOS, Math::max);
+        var starved =
+                overtaken.stream()
+                        .filter(this::appearedAfterLoad)
+                        .filter(it -> loadEndNanos() - it.acknowledgedAt() > longest)
+                        .toList();
+        if (starved.size() < MIN_STRAGGLERS) {
+            return List.of();
+        }
+        long madeIn = starved.getLast().acknowledgedAt() - starved.getFirst().acknowledgedAt();
+        long seenIn = starved.getLast().seenAt() - starved.getFirst().seenAt();
+        return madeIn >= MIN_PERIOD_NANOS && 2 * seenIn <= madeIn ? starved : List.of();
+    }
+
+    private boolean appearedAfterLoad(Write write) {
+        return write.isSeen() && write.seenAt() > loadEndNanos();
     }
 
     /// Whether about as large a share of the writes was late before the trigger.
@@ -219,7 +248,7 @@ final class DelayTrend {
     /// ones, or timely writes that are slower than earlier ones. Too few writes would hide them.
     boolean isSuspicious() {
         if (!stragglers.isEmpty()
-                || !findOvertaken(0).isEmpty()
+                || !unlessUsual(findOvertaken(0)).isEmpty()
                 || decided.stream().anyMatch(it -> !it.isSeen())) {
             return true;
         }
@@ -270,11 +299,11 @@ final class DelayTrend {
     }
 
     /// Welch's test of the mean delays.
-    private static boolean isSlower(List<Write> later, List<Write> earlier) {
-        return Math.min(later.size(), earlier.size()) > 1
-                && meanDelay(later) - meanDelay(earlier)
+    private static boolean isSlower(List<Write> writes, List<Write> others) {
+        return Math.min(writes.size(), others.size()) > 1
+                && meanDelay(writes) - meanDelay(others)
                         > SIGNIFICANCE_SIGMAS
-                                * Math.sqrt(varianceOfMean(later) + varianceOfMean(earlier));
+                                * Math.sqrt(varianceOfMean(writes) + varianceOfMean(others));
     }
 
     private static double meanDelay(List<Write> writes) {
@@ -359,22 +388,28 @@ final class DelayTrend {
         return medianDelayNanos(seenIn(period).stream().filter(baseline::isLate).toList());
     }
 
-    /// Whether the delay has stayed the same for several times as long as a recovery may take.
+    /// Whether the delay has stayed the same for several times as long as a recovery may take. A
+    /// worker with little spare capacity lowers it by less than the tolerance, but measurably.
     boolean isLevel(Interval period, long recoveryNanos) {
         if (!baseline.isKnown()
                 || hasRelapsed
                 || period.length() < PARTS * Math.max(MIN_PERIOD_NANOS, recoveryNanos)) {
             return false;
         }
-        var delays = partsOf(period).stream().map(it -> medianDelayNanos(seenIn(it))).toList();
-        return Collections.min(delays)
-                > Math.max(baseline.limitNanos(), (1 - TOLERANCE) * Collections.max(delays));
+        var parts = partsOf(period).stream().map(this::seenIn).toList();
+        var delays = parts.stream().map(DelayTrend::medianDelayNanos).toList();
+        return !isSlower(parts.getFirst(), parts.getLast())
+                && Collections.min(delays)
+                        > Math.max(
+                                baseline.limitNanos(), (1 - TOLERANCE) * Collections.max(delays));
     }
 
     /// Later writes do not hold up earlier ones in a queue, so the end of the load does not make
-    /// the delays fall.
+    /// the delays fall. It does if they overtake them.
     boolean hasDrained() {
-        if (hasRelapsed) {
+        var overtaken = unlessUsual(findOvertaken(0));
+        if (hasRelapsed
+                || overtaken.stream().filter(this::appearedAfterLoad).count() >= MIN_STRAGGLERS) {
             return false;
         }
         if (hasMissingWrites() || tail.size() < PARTS) {

@@ -128,6 +128,24 @@ public final class WriteBacklog {
     }
 
     private Outcome judge() {
+        var outcome = judgeDelays();
+        boolean isFailure = outcome.state == State.SUSTAINED || outcome.state == State.OVERLOADED;
+        boolean isExcused = !isOpenLoop() && (trigger.to() == 0 || baseline.wasClearlyGrowing());
+        var starved = trend.starved();
+        if (isFailure || isExcused || starved.isEmpty()) {
+            return outcome;
+        }
+        return outcome(
+                State.BEHIND,
+                "%s of %s piled up while later ones overtook them, and appeared only once the load had stopped, after %s (median)"
+                        .formatted(
+                                Quantity.count(starved.size(), "write"),
+                                subject(),
+                                time(DelayTrend.medianDelayNanos(starved))),
+                outcome.awaiting);
+    }
+
+    private Outcome judgeDelays() {
         if (tail.isEmpty()) {
             return trend.hasEnoughWrites()
                     ? unlessRising(

@@ -104,6 +104,25 @@ class DeferredWorkTest {
 
     @Tag("extended")
     @ParameterizedTest
+    @CsvSource({
+        "NEWEST_FIRST_TOO_SLOW_AFTER_PAUSE, true, 2, only once the load had stopped",
+        "NEWEST_FIRST_TOO_SLOW, false, 2, only once the load had stopped",
+        "NEWEST_FIRST, true, 0, HELD",
+        "FEW_ALWAYS_LATE, false, 0, HELD"
+    })
+    void overtakenWritesMustNotWaitForTheEndOfTheLoad(
+            Worker worker, boolean hasFault, int exitCode, String words) {
+        assertEnds(run(worker, OPEN_LOOP, hasFault ? PAUSE : "", NO_LOSS), exitCode, words);
+    }
+
+    @Tag("extended")
+    @Test
+    void aBacklogThatFallsByAFewPercentIsNotLevel() {
+        assertEnds(run(Worker.BARELY_CATCHES_UP, OPEN_LOOP, PAUSE, NO_LOSS), 2, "at first");
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
     @CsvSource({"REDELIVERING, 3, metastable from", "STEADY, 0, not found"})
     void aPeakOfLoadIsATrigger(Worker worker, int exitCode, String words) {
         var peak = OPEN_LOOP + ", schedule: [{ at: 6s, rate: 12/s }, { at: 9s, rate: 4/s }]";

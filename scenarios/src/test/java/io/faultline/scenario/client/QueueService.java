@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -28,6 +30,15 @@ final class QueueService {
         TOO_SLOW,
         /// It is fast until a pause, and then slower than the load.
         TOO_SLOW_AFTER_PAUSE,
+
+        /// It has two percent of spare capacity, and waits for thirty seconds after a pause.
+        BARELY_CATCHES_UP,
+        /// It takes the newest job first, and is faster than the load.
+        NEWEST_FIRST,
+        /// Likewise, but it is a little slower than the load.
+        NEWEST_FIRST_TOO_SLOW,
+        /// Likewise, but only after a pause.
+        NEWEST_FIRST_TOO_SLOW_AFTER_PAUSE,
 
         /// It runs a job three times if that has waited for two seconds.
         REDELIVERING,
@@ -97,6 +108,7 @@ final class QueueService {
     private final List<String> stored = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService copier = Executors.newSingleThreadExecutor();
+    private final Deque<String> stack = new ArrayDeque<>();
     private final Worker worker;
     private int jobs;
     private volatile long lastRequest;
@@ -151,6 +163,7 @@ final class QueueService {
             wasPaused = true;
             resumedAt = now;
             busyUntil = worker == Worker.WAITS_AFTER_PAUSE ? now + 40_000 : busyUntil;
+            busyUntil = worker == Worker.BARELY_CATCHES_UP ? now + 30_000 : busyUntil;
         }
         lastRequest = now;
         boolean isOverdue = busyUntil - now > 2000;
@@ -161,6 +174,10 @@ final class QueueService {
                     case STEADY -> enqueue(now, 220);
                     case TOO_SLOW -> enqueue(now, 600);
                     case TOO_SLOW_AFTER_PAUSE -> wasPaused ? enqueue(now, 600) : 100;
+                    case BARELY_CATCHES_UP -> enqueue(now, 245);
+                    case NEWEST_FIRST -> enqueue(now, 200);
+                    case NEWEST_FIRST_TOO_SLOW -> enqueue(now, 265);
+                    case NEWEST_FIRST_TOO_SLOW_AFTER_PAUSE -> enqueue(now, wasPaused ? 270 : 50);
                     case REDELIVERING -> enqueue(now, isOverdue ? 600 : 200);
                     case ONE_PARTITION_REDELIVERING ->
                             jobs % 10 == 0 ? enqueue(now, wasPaused ? 6000 : 100) : 100;
@@ -203,6 +220,9 @@ final class QueueService {
                 };
         if (worker == Worker.STARVES_AFTER_PAUSE && wasPaused) {
             storeWhenIdle(id);
+        } else if (takesNewestFirst()) {
+            timer.execute(() -> stack.push(id));
+            timer.schedule(() -> stored.add(stack.pop()), delay, TimeUnit.MILLISECONDS);
         } else if (delay == 0) {
             stored.add(id);
         } else {
@@ -212,6 +232,12 @@ final class QueueService {
                 worker == Worker.ACCEPTS_AFTER_PAUSE
                         || worker == Worker.ACCEPTS_BRIEFLY_AFTER_PAUSE;
         return saysSo && delay > 0 ? 202 : 200;
+    }
+
+    private boolean takesNewestFirst() {
+        return worker == Worker.NEWEST_FIRST
+                || worker == Worker.NEWEST_FIRST_TOO_SLOW
+                || worker == Worker.NEWEST_FIRST_TOO_SLOW_AFTER_PAUSE;
     }
 
     private void storeWhenIdle(String id) {
