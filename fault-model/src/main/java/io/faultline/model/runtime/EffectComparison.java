@@ -193,13 +193,18 @@ public class EffectComparison {
         if (intactRunsInRow >= tests.size()) {
             roundNanos = now - turnStarts.element();
             context =
-                    faults.lastActiveAt(now) >= turnStarts.element()
+                    lastDisturbedAt(now) >= turnStarts.element()
                             ? Context.AFTER_FAULT
                             : Context.UNDISTURBED;
         }
         var test = List.copyOf(tests.keySet()).get(turns++ % tests.size());
         run = Optional.of(new SteppedRun(world.node(test), context, this));
         tests.get(test).setWaitingForTurn(false);
+    }
+
+    /// A redelivery belongs to the fault that has caused it, however late it comes.
+    private long lastDisturbedAt(long now) {
+        return Math.max(faults.lastActiveAt(now), redeliveryAwaitedAt);
     }
 
     private boolean awaitsRedelivery(long now) {
@@ -212,7 +217,11 @@ public class EffectComparison {
         run = Optional.empty();
         long since = Kronos.currentTime();
         boolean isIntact = hasPassed && ended.isIntact();
-        if (baselines.areComplete()) {
+        if (baselines.areComplete() && isIntact && !ended.isFree() && awaitsRedelivery(since)) {
+            // What changes until the next run is not discarded, because it may be that redelivery.
+            intactRunsInRow++;
+            after(BRIEF_WAIT_NANOS, () -> beginTurn(since));
+        } else if (baselines.areComplete()) {
             idleRuns += hasPassed ? 2 : 1;
             after(
                     isIntact && !ended.isFree() ? BRIEF_WAIT_NANOS : recoveryWaitNanos(false),
@@ -342,6 +351,7 @@ public class EffectComparison {
     boolean isReady() {
         return !isActive
                 || baselines.areComplete()
+                        && redeliveryAwaitedAt < turnStarts.getLast()
                         && intactRunsInRow >= tests.size()
                         && run.filter(SteppedRun::isIntact).isPresent();
     }
@@ -362,10 +372,7 @@ public class EffectComparison {
         }
         return !log.hasLastingMismatch()
                 && idleRuns < MAX_IDLE_RUNS * tests.size()
-                && (areEpisodesWaiting
-                        || !isReady()
-                        || Math.max(faults.lastActiveAt(0), redeliveryAwaitedAt)
-                                >= turnStarts.element());
+                && (areEpisodesWaiting || !isReady() || lastDisturbedAt(0) >= turnStarts.element());
     }
 
     /// How long it takes for each call of the tests to recur; empty if they run freely.

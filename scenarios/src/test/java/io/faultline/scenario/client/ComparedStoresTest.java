@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.model.effect.EffectReport;
+import io.faultline.model.observation.ProgramObserved.TestStarted;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -241,6 +243,30 @@ class ComparedStoresTest {
                         .plus(phases.chaos())
                         .minusNanos(result.timeline().faults().getFirst().to());
         assertThat(afterFault.toSeconds() >= 90).as(afterFault.toString()).isEqualTo(isLong);
+    }
+
+    /// Otherwise the next fault would be blamed for what the redelivery does.
+    @Tag("slow")
+    @Test
+    void theNextEpisodeWaitsUntilTheRunWithARedeliveryHasBeenCompared() {
+        var queue = QueuePrograms.class.getName();
+        var result =
+                runWithFaults(
+                        program("shop", SHOP, "", SEND_MAIL)
+                                + program("mail", MAIL, "", "409", "{}")
+                                + program("broker", queue, "", "broker", "90")
+                                + program("worker", queue, "", "worker"),
+                        "",
+                        "{ episode: 1, after: { call-sent: { call: ack jobs } }, for: 1s, kill: {"
+                            + " nodes: [worker] } }, { episode: 2, at: 0s, for: 1s, kill: { nodes:"
+                            + " [mail] } }");
+
+        var faults = result.timeline().faults();
+        long redelivery = faults.getFirst().to() + Duration.ofSeconds(90).toNanos();
+        assertThat(result.trace().only(TestStarted.class))
+                .anyMatch(it ->
+                        redelivery < it.time().nanos()
+                                && it.time().nanos() < faults.getLast().from());
     }
 
     private static Result runWithRedis(String server, String... calls) {

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.net;
-import io.faultline.kernel.entity.Kronos;
 
 import io.faultline.kernel.Trace;
+import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.DueRedeliveries;
 import io.faultline.model.history.DueRedeliveries.Delivery;
@@ -41,8 +41,6 @@ final class Redeliveries {
     // Of AMQP: the latest delivery on each connection, and on those whose consumers have died.
     private final Map<BrokerCalls, Delivery> reserving = new LinkedHashMap<>();
     private final Map<BrokerCalls, Delivery> abandoned = new LinkedHashMap<>();
-
-    
 
     private record Position(Consumer consumer, long sequence) {
         Position(StreamMessage message) {
@@ -104,7 +102,7 @@ final class Redeliveries {
 
     /// The broker has read it.
     void onAcknowledged(StreamMessage message) {
-        
+
         var position = new Position(message);
         var policy = policyOf(message.consumer());
         var open = unacknowledged.remove(position);
@@ -199,7 +197,10 @@ final class Redeliveries {
             if (now - delivery.nanos() > MAX_OPEN_NANOS) {
                 return;
             }
-            long until = delivery.nanos() + policyOf(consumer).ackWait().toNanos() + RedeliveryWindow.MARGIN_NANOS;
+            long until =
+                    delivery.nanos()
+                            + policyOf(consumer).ackWait().toNanos()
+                            + RedeliveryWindow.MARGIN_NANOS;
             if (now < until && needsAcknowledgements(consumer)) {
                 deliveries.add(new Delivery(delivery.call(), delivery.nanos(), until));
             }
