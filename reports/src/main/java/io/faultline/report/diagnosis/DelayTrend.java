@@ -214,6 +214,25 @@ final class DelayTrend {
         return madeIn >= MIN_PERIOD_NANOS && 2 * seenIn <= madeIn ? starved : List.of();
     }
 
+    /// The writes from before the end of the trigger that were still missing when the load ended.
+    List<Write> leftBehind() {
+        if (!visibility.isWatched()) {
+            return List.of();
+        }
+        var left =
+                load.stream()
+                        .filter(it -> it.acknowledgedAt() < trigger.to() && baseline.isLate(it))
+                        .filter(it -> !it.isSeen() || appearedAfterLoad(it))
+                        .toList();
+        return left.size() < MIN_STRAGGLERS ? List.of() : left;
+    }
+
+    /// Whether some appeared as soon as the load had stopped. A retry would keep its own time.
+    boolean wereReleasedByEndOfLoad(List<Write> writes) {
+        long soon = loadEndNanos() + baseline.limitNanos() + FAR_BEHIND_NANOS;
+        return writes.stream().anyMatch(it -> it.isSeen() && it.seenAt() <= soon);
+    }
+
     private boolean appearedAfterLoad(Write write) {
         return write.isSeen() && write.seenAt() > loadEndNanos();
     }

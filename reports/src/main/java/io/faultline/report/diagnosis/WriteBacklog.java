@@ -132,7 +132,21 @@ public final class WriteBacklog {
         boolean isFailure = outcome.state == State.SUSTAINED || outcome.state == State.OVERLOADED;
         boolean isExcused = !isOpenLoop() && (trigger.to() == 0 || baseline.wasClearlyGrowing());
         var starved = trend.starved();
-        if (isFailure || isExcused || starved.isEmpty()) {
+        if (isFailure || isExcused) {
+            return outcome;
+        }
+        if (starved.isEmpty() && outcome.state == State.RECOVERED && isOpenLoop()) {
+            // New writes are in time, but the worker may have no capacity left for the old ones.
+            var left = trend.leftBehind();
+            if (trend.wereReleasedByEndOfLoad(left)) {
+                starved = left;
+            } else if (!left.isEmpty()
+                    && hasTriggerEnded
+                    && run.endNanos() - trigger.to() < DelayTrend.PARTS * allowanceNanos()) {
+                return outcome(State.RECOVERED, "", Awaiting.LOAD);
+            }
+        }
+        if (starved.isEmpty()) {
             return outcome;
         }
         return outcome(

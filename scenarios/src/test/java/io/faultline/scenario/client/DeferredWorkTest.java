@@ -107,6 +107,7 @@ class DeferredWorkTest {
     @CsvSource({
         "NEWEST_FIRST_TOO_SLOW_AFTER_PAUSE, true, 2, only once the load had stopped",
         "NEWEST_FIRST_TOO_SLOW, false, 2, only once the load had stopped",
+        "STARVES_JOBS_BEFORE_PAUSE, true, 2, only once the load had stopped",
         "NEWEST_FIRST, true, 0, HELD",
         "FEW_ALWAYS_LATE, false, 0, HELD"
     })

@@ -33,6 +33,8 @@ final class QueueService {
 
         /// It has two percent of spare capacity, and waits for thirty seconds after a pause.
         BARELY_CATCHES_UP,
+        /// It gets to the last jobs before the pause only when it is idle.
+        STARVES_JOBS_BEFORE_PAUSE,
         /// It takes the newest job first, and is faster than the load.
         NEWEST_FIRST,
         /// Likewise, but it is a little slower than the load.
@@ -113,7 +115,7 @@ final class QueueService {
     private int jobs;
     private volatile long lastRequest;
     private long busyUntil;
-    private boolean wasPaused;
+    private volatile boolean wasPaused;
     private long resumedAt;
 
     private QueueService(Worker worker) {
@@ -175,6 +177,7 @@ final class QueueService {
                     case TOO_SLOW -> enqueue(now, 600);
                     case TOO_SLOW_AFTER_PAUSE -> wasPaused ? enqueue(now, 600) : 100;
                     case BARELY_CATCHES_UP -> enqueue(now, 245);
+                    case STARVES_JOBS_BEFORE_PAUSE -> 100;
                     case NEWEST_FIRST -> enqueue(now, 200);
                     case NEWEST_FIRST_TOO_SLOW -> enqueue(now, 265);
                     case NEWEST_FIRST_TOO_SLOW_AFTER_PAUSE -> enqueue(now, wasPaused ? 270 : 50);
@@ -218,7 +221,8 @@ final class QueueService {
                     case SLOW_START -> jobs == 1 ? 20_000 : 100;
                     case SLOW_START_THEN_LATE -> jobs == 1 ? 20_000 : 8000;
                 };
-        if (worker == Worker.STARVES_AFTER_PAUSE && wasPaused) {
+        if (worker == Worker.STARVES_AFTER_PAUSE && wasPaused
+                || worker == Worker.STARVES_JOBS_BEFORE_PAUSE && jobs > 23 && !wasPaused) {
             storeWhenIdle(id);
         } else if (takesNewestFirst()) {
             timer.execute(() -> stack.push(id));
@@ -241,7 +245,7 @@ final class QueueService {
     }
 
     private void storeWhenIdle(String id) {
-        if (System.currentTimeMillis() - lastRequest > 1500) {
+        if (wasPaused && System.currentTimeMillis() - lastRequest > 1500) {
             stored.add(id);
         } else {
             timer.schedule(() -> storeWhenIdle(id), 500, TimeUnit.MILLISECONDS);
