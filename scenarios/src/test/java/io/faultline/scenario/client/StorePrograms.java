@@ -150,7 +150,7 @@ final class StorePrograms {
         }
 
         /// Only the first order makes a file call.
-        private static void storeInMapping(Path file, String line) throws IOException {
+        private static synchronized void storeInMapping(Path file, String line) throws IOException {
             if (mapping == null) {
                 Files.createDirectories(file.getParent());
                 try (var opened = new RandomAccessFile(file.toFile(), "rw")) {
