@@ -247,6 +247,7 @@ class ComparedStoresTest {
 
     /// Otherwise the next fault would be blamed for what the redelivery does.
     @Tag("slow")
+    @Tag("programs")
     @Test
     void theNextEpisodeWaitsUntilTheRunWithARedeliveryHasBeenCompared() {
         var queue = QueuePrograms.class.getName();
@@ -292,6 +293,7 @@ class ComparedStoresTest {
     }
 
     @Tag("slow")
+    @Tag("programs")
     @Test
     void aRunThatStrikesOnlyAWriteThatIsLeftOutIsInconclusive() {
         var judgement = judgement(runWithRedis("always", "DECR"), "same-effects");
