@@ -125,7 +125,8 @@ final class ProgramJudge extends HostJudge {
                 Answer.INCONCLUSIVE,
                 ("the run ended while %s could still repeat a '%s' to %s, because a fault may have"
                      + " prevented or undone its acknowledgement; make 'quiet' longer than the"
-                     + " consumer's AckWait, heartbeat timeout or session timeout")
+                     + " consumer's AckWait, heartbeat timeout or session timeout, and than it"
+                     + " takes to subscribe again")
                         .formatted(due.from(), Printable.sanitize(due.call()), due.to()));
     }
 

@@ -9,10 +9,12 @@ import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.CallObserved.CallSent;
 import io.faultline.model.runtime.wire.BrokerReader;
 import io.faultline.model.runtime.wire.BrokerRequest;
+import io.faultline.model.runtime.wire.BrokerSigns;
 import io.faultline.model.runtime.wire.CallReader.Call;
 import io.faultline.model.runtime.wire.GroupRequest;
 import io.faultline.model.runtime.wire.StreamMessage;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -38,6 +40,11 @@ final class BrokerCalls implements BrokerReader.Listener {
 
     private final Deque<UnreadAcknowledgement> unreadAcknowledgements = new ArrayDeque<>();
     private boolean hasDelivered;
+    private boolean hasSubscribed;
+    private boolean wasGreeted;
+
+    /// Whether it is decided if the bytes that cannot be read may be deliveries.
+    private boolean isClassified;
 
     /// How many bytes the client had written before its latest acknowledgement, while that is
     /// unread.
@@ -74,8 +81,14 @@ final class BrokerCalls implements BrokerReader.Listener {
         sequence = firstSequence;
         boolean wasUnderstood = reader.understands();
         reader.readClient(bytes);
-        if (!wasUnderstood && reader.understands()) {
-            log.redeliveries().onConnected(client, broker);
+        if (!wasUnderstood && reader.understands() && !reader.hasQueues()) {
+            log.redeliveries().onResumed(client, broker);
+        }
+        if (!isClassified && reader.hasGivenUp()) {
+            isClassified = true;
+            if (hasDelivered || hasSubscribed || BrokerSigns.areIn(bytes, port, wasGreeted)) {
+                onUnreadDeliveries(Duration.ZERO);
+            }
         }
         bytesWritten += bytes.length;
         return reader.understands();
@@ -85,6 +98,7 @@ final class BrokerCalls implements BrokerReader.Listener {
     boolean onBrokerWrite(byte[] bytes, TcpConnection clientEnd, long firstSequence) {
         receiver = clientEnd;
         sequence = firstSequence;
+        wasGreeted |= bytesWritten == 0 && BrokerSigns.isGreeting(bytes);
         reader.readBroker(bytes);
         return reader.understands();
     }
@@ -94,7 +108,7 @@ final class BrokerCalls implements BrokerReader.Listener {
         if (acknowledgementOffset != NONE && acknowledgementOffset < bytesRead) {
             acknowledgementOffset = NONE;
             if (!reservesMessages()) {
-                log.redeliveries().onReleased(this);
+                log.redeliveries().reserved().onReleased(this);
             }
         }
         while (!unreadAcknowledgements.isEmpty()
@@ -150,6 +164,28 @@ final class BrokerCalls implements BrokerReader.Listener {
     }
 
     @Override
+    public void onFetch() {
+        log.redeliveries().groups().onFetch(this);
+    }
+
+    @Override
+    public void onSubscription(String queue) {
+        hasSubscribed = true;
+        log.redeliveries().onResumed(client, broker);
+        log.redeliveries().reserved().onSubscription(queue, this);
+    }
+
+    @Override
+    public void onReturned(String queue) {
+        log.redeliveries().reserved().onReturned(queue, this);
+    }
+
+    @Override
+    public void onUnreadDeliveries(Duration knownTimeout) {
+        log.redeliveries().onUnread(broker, client, knownTimeout);
+    }
+
+    @Override
     public void onReply(BrokerRequest request, boolean isError) {
         if (!isRecorded(request)) {
             return;
@@ -202,9 +238,28 @@ final class BrokerCalls implements BrokerReader.Listener {
         return reader.reservesMessages() || acknowledgementOffset != NONE;
     }
 
+    /// Those to which the broker returns messages if this connection ends.
+    List<String> reservedQueues() {
+        return reader.reservedQueues(acknowledgementOffset != NONE);
+    }
+
+    boolean isSubscribedTo(String queue) {
+        return reader.isSubscribedTo(queue);
+    }
+
+    NodeId client() {
+        return client;
+    }
+
+    NodeId broker() {
+        return broker;
+    }
+
     void onBrokerClose() {
-        if (hasDelivered) {
-            log.redeliveries().onClose(this, true);
+        if (hasSubscribed) {
+            log.redeliveries().reserved().onBrokerGone(this);
+        } else if (hasDelivered) {
+            log.redeliveries().onClose(this);
         }
     }
 
@@ -212,8 +267,10 @@ final class BrokerCalls implements BrokerReader.Listener {
         if (reader.hasGroups()) {
             log.redeliveries().groups().onClientClose(this);
         }
-        if (hasDelivered) {
-            log.redeliveries().onClose(this, false);
+        if (hasSubscribed) {
+            log.redeliveries().reserved().onConsumerGone(this);
+        } else if (hasDelivered) {
+            log.redeliveries().onClose(this);
         }
         pending.forEach((request, entry) -> recordContent(request, List.of(entry)));
         pending.clear();

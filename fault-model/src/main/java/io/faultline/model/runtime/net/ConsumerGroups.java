@@ -4,13 +4,18 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.DueRedeliveries.Delivery;
 import io.faultline.model.runtime.wire.GroupRequest;
 
-import java.util.Collection;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Follows the members of Kafka's consumer groups. If one vanishes without leaving, its group waits
-/// for the session timeout, and then delivers again what that member had not committed.
+/// for the session timeout, and then delivers again what that member had not committed. A consumer
+/// that assigns partitions to itself joins no group, and reads that again as soon as it is back.
 final class ConsumerGroups {
     private final Runnable onChange;
     private final Map<Membership, Member> members = new LinkedHashMap<>();
@@ -18,6 +23,11 @@ final class ConsumerGroups {
 
     /// Records and commits take different connections. Looked up, never iterated.
     private final Map<NodeId, Delivery> latestByConsumer = new HashMap<>();
+
+    /// The open connections on which consumers have fetched.
+    private final Set<BrokerCalls> fetching = new LinkedHashSet<>();
+
+    private final Map<NodeId, RedeliveryWindow> windowsWithoutGroup = new LinkedHashMap<>();
 
     private record Membership(NodeId host, String group) {}
 
@@ -43,6 +53,14 @@ final class ConsumerGroups {
         latestByConsumer.put(delivery.call().to(), delivery);
     }
 
+    void onFetch(BrokerCalls connection) {
+        fetching.add(connection);
+        var window = windowsWithoutGroup.get(connection.client());
+        if (window != null && window.resume(false)) {
+            onChange.run();
+        }
+    }
+
     void onRequest(NodeId host, GroupRequest request, BrokerCalls connection) {
         var membership = new Membership(host, request.group());
         var member = members.get(membership);
@@ -66,10 +84,11 @@ final class ConsumerGroups {
     }
 
     private void resume(Membership successor, Member member) {
-        windows.replaceAll((vanished, window) ->
-                vanished.group.equals(successor.group)
-                        ? window.resumed(member.join.isStatic() && vanished.equals(successor))
-                        : window);
+        windows.forEach((vanished, window) -> {
+            if (vanished.group.equals(successor.group)) {
+                window.resume(member.join.isStatic() && vanished.equals(successor));
+            }
+        });
         if (!windows.isEmpty()) {
             onChange.run();
         }
@@ -77,6 +96,9 @@ final class ConsumerGroups {
 
     /// Its program may have exited.
     void onClientClose(BrokerCalls connection) {
+        if (fetching.remove(connection)) {
+            stopFetching(connection.client());
+        }
         members.forEach((membership, member) -> {
             if (member.connection == connection) {
                 vanish(membership, member);
@@ -85,6 +107,9 @@ final class ConsumerGroups {
     }
 
     void onHostDown(NodeId host) {
+        if (fetching.removeIf(it -> it.client().equals(host))) {
+            stopFetching(host);
+        }
         members.forEach((membership, member) -> {
             if (member.connection != null && membership.host.equals(host)) {
                 vanish(membership, member);
@@ -92,17 +117,27 @@ final class ConsumerGroups {
         });
     }
 
+    private void stopFetching(NodeId host) {
+        var latest = latestByConsumer.get(host);
+        if (latest != null && members.keySet().stream().noneMatch(it -> it.host.equals(host))) {
+            windowsWithoutGroup.put(host, new RedeliveryWindow(latest, Duration.ZERO));
+            onChange.run();
+        }
+    }
+
     private void vanish(Membership membership, Member member) {
         member.connection = null;
         var latest = latestByConsumer.get(membership.host);
         if (latest != null) {
             member.hasVanished = true;
-            windows.put(membership, RedeliveryWindow.open(latest, member.join.sessionTimeout()));
+            windows.put(membership, new RedeliveryWindow(latest, member.join.sessionTimeout()));
             onChange.run();
         }
     }
 
-    Collection<RedeliveryWindow> windows() {
-        return windows.values();
+    List<RedeliveryWindow> windows() {
+        var all = new ArrayList<>(windows.values());
+        all.addAll(windowsWithoutGroup.values());
+        return all;
     }
 }

@@ -5,6 +5,9 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.DueRedeliveries;
 import io.faultline.model.history.DueRedeliveries.Delivery;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.model.runtime.wire.ConsumerPolicy;
 import io.faultline.model.runtime.wire.Destinations;
 import io.faultline.model.runtime.wire.StreamMessage;
@@ -12,6 +15,7 @@ import io.faultline.model.runtime.wire.StreamMessage.Consumer;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,8 +24,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Keeps the [DueRedeliveries] of a run up to date. JetStream repeats a delivery after `AckWait`,
-/// and an AMQP broker once it notices that the consumer is gone.
+/// Keeps the [DueRedeliveries] of a run up to date. It follows the messages of JetStream itself,
+/// which repeats a delivery after `AckWait`.
 final class Redeliveries {
     /// Longer than a run goes on for a redelivery.
     private static final long MAX_OPEN_NANOS = Duration.ofMinutes(10).toNanos();
@@ -30,6 +34,8 @@ final class Redeliveries {
     private final Destinations destinations;
     private final ConsumerGroups groups = new ConsumerGroups(this::annotate);
     private final UnstoredAcknowledgements unstored = new UnstoredAcknowledgements(this::annotate);
+    private final ReservedMessages reserved = new ReservedMessages(this::annotate);
+    private final UnreadDeliveries unread = new UnreadDeliveries();
 
     // Of JetStream. A message is in at most one of these.
     private final SequencedMap<Position, Open> unacknowledged = new LinkedHashMap<>();
@@ -38,9 +44,11 @@ final class Redeliveries {
     /// Without its policy, only this shows that a consumer needs to. Looked up, never iterated.
     private final Set<Consumer> acknowledging = new HashSet<>();
 
-    // Of AMQP: the latest delivery on each connection, and on those whose consumers have died.
-    private final Map<BrokerCalls, Delivery> reserving = new LinkedHashMap<>();
-    private final Map<BrokerCalls, Delivery> abandoned = new LinkedHashMap<>();
+    /// By the number of a fault; looked up, never iterated.
+    private final Map<Integer, Long> injectionTimes = new HashMap<>();
+
+    /// False until the run turns out to have a broker.
+    private boolean followsFaults;
 
     private record Position(Consumer consumer, long sequence) {
         Position(StreamMessage message) {
@@ -59,8 +67,47 @@ final class Redeliveries {
         return groups;
     }
 
-    void onConnected(NodeId client, NodeId broker) {
-        unstored.onConnected(client, broker);
+    ReservedMessages reserved() {
+        return reserved;
+    }
+
+    /// A client is ready for deliveries.
+    void onResumed(NodeId client, NodeId broker) {
+        followFaults();
+        unstored.onResumed(client, broker);
+    }
+
+    /// Implements [UnreadDeliveries#add].
+    void onUnread(NodeId broker, NodeId client, Duration timeout) {
+        followFaults();
+        unread.add(broker, client, timeout);
+    }
+
+    private void followFaults() {
+        if (!followsFaults) {
+            followsFaults = true;
+            Kronos.onObservation(this::onObservation);
+        }
+    }
+
+    private void onObservation(Trace.Entry entry) {
+        switch (entry.what()) {
+            case FaultInjected it -> injectionTimes.put(it.fault(), Kronos.currentTime());
+            case FaultTookEffect _ -> onDisturbance();
+            case FaultHealed healed -> {
+                long injectedAt = injectionTimes.getOrDefault(healed.fault(), 0L);
+                windows().forEach(it -> it.onFaultEnded(injectedAt));
+                onDisturbance();
+            }
+            default -> {}
+        }
+    }
+
+    private void onDisturbance() {
+        unread.onDisturbance();
+        if (!windows().isEmpty()) {
+            annotate();
+        }
     }
 
     private ConsumerPolicy policyOf(Consumer consumer) {
@@ -129,39 +176,21 @@ final class Redeliveries {
 
     /// A delivery that no other consumer gets while its connection is open.
     void onReserved(Delivery delivery, BrokerCalls connection) {
-        reserving.put(connection, delivery);
+        reserved.onReserved(delivery, connection);
         unstored.add(delivery, Duration.ZERO);
     }
 
-    /// The broker has read the acknowledgements of all such deliveries.
-    void onReleased(BrokerCalls connection) {
-        if (abandoned.remove(connection) != null) {
-            annotate();
-        }
-    }
-
-    void onClose(BrokerCalls connection, boolean isByBroker) {
-        if (isByBroker) {
-            reserving.remove(connection);
-            abandoned.remove(connection);
-        }
+    void onClose(BrokerCalls connection) {
         interrupt(it -> it.connection == connection);
     }
 
     void onHostDown(NodeId host) {
         groups.onHostDown(host);
         unstored.onHostDown(host);
-        if (unacknowledged.isEmpty() && reserving.isEmpty()) {
-            return;
+        reserved.onHostDown(host);
+        if (!unacknowledged.isEmpty()) {
+            interrupt(it -> it.delivery.call().to().equals(host));
         }
-        reserving.values().removeIf(it -> it.call().from().equals(host));
-        abandoned.keySet().retainAll(reserving.keySet());
-        reserving.forEach((connection, latest) -> {
-            if (latest.call().to().equals(host) && connection.reservesMessages()) {
-                abandoned.put(connection, latest);
-            }
-        });
-        interrupt(it -> it.delivery.call().to().equals(host));
     }
 
     private void interrupt(Predicate<Open> isAffected) {
@@ -181,10 +210,17 @@ final class Redeliveries {
                         .map(Map.Entry::getValue);
         var deliveries = new ArrayList<>(ofStreams.toList());
         addOpen(deliveries);
-        deliveries.addAll(abandoned.values());
-        groups.windows().forEach(it -> deliveries.add(it.toDelivery()));
-        unstored.windows().forEach(it -> deliveries.add(it.toDelivery()));
+        deliveries.addAll(reserved.abandoned());
+        windows().forEach(it -> deliveries.add(it.toDelivery()));
         new DueRedeliveries(List.copyOf(deliveries)).attachTo(trace);
+    }
+
+    private List<RedeliveryWindow> windows() {
+        var all = new ArrayList<>(groups.windows());
+        all.addAll(unstored.windows());
+        all.addAll(reserved.windows());
+        all.addAll(unread.windows());
+        return all;
     }
 
     /// A live consumer may never acknowledge a message, as when its handler only logs an error. It

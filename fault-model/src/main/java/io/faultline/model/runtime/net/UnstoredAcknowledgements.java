@@ -38,17 +38,15 @@ final class UnstoredAcknowledgements {
     void onHostDown(NodeId host) {
         atRisk.forEach((link, it) -> {
             if (link.broker.equals(host)) {
-                windows.put(link, RedeliveryWindow.open(it.latest, it.longestTimeout));
+                windows.put(link, new RedeliveryWindow(it.latest, it.longestTimeout));
                 onChange.run();
             }
         });
     }
 
-    void onConnected(NodeId client, NodeId broker) {
-        var link = new Link(broker, client);
-        var window = windows.get(link);
-        if (window != null && !window.hasResumed()) {
-            windows.put(link, window.resumed(false));
+    void onResumed(NodeId client, NodeId broker) {
+        var window = windows.get(new Link(broker, client));
+        if (window != null && window.resume(false)) {
             onChange.run();
         }
     }

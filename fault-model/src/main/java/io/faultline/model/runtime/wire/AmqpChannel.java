@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
@@ -26,8 +28,12 @@ final class AmqpChannel {
 
     private static final int CONSUME_NO_ACK_FLAG = 2;
 
+    /// `exclusive` and `auto-delete`.
+    private static final int TEMPORARY_QUEUE_FLAGS = 4 | 8;
+
     private final Destinations destinations;
     private final Listener listener;
+    private final Set<String> temporaryQueues;
 
     /// The broker answers synchronous methods in order.
     private final Deque<Pending> pending = new ArrayDeque<>();
@@ -35,9 +41,14 @@ final class AmqpChannel {
     /// By consumer tag; looked up, never iterated.
     private final Map<String, Source> consumers = new HashMap<>();
 
+    /// The queues of the consumers that have not been cancelled, by their tags.
+    private final Map<String, String> subscriptions = new TreeMap<>();
+
+    private final Set<String> acknowledgedQueues = new TreeSet<>();
+
     // By delivery tag.
     private final NavigableMap<Long, BrokerRequest> unconfirmed = new TreeMap<>();
-    private final NavigableMap<Long, String> unacknowledgedQueues = new TreeMap<>();
+    private final NavigableMap<Long, Source> unacknowledged = new TreeMap<>();
 
     private final Checksum body = new CRC32C();
     private String publication = "";
@@ -45,18 +56,22 @@ final class AmqpChannel {
     private long confirmCount;
     private boolean confirms;
     private boolean isClosed;
+    private boolean awaitsQueueName;
     private boolean isTransactional;
     private Optional<CallReader.Call> firstUncommitted = Optional.empty();
 
     /// An empty name stands for this queue.
     private String lastDeclaredQueue = Destinations.VALUE;
 
-    private record Source(String queue, boolean needsAck) {}
+    /// @param name that of the queue, without its values
+    private record Source(String queue, String name, boolean needsAck) {}
 
     /// @param source what it consumes or gets from
     private record Pending(BrokerRequest request, Optional<Source> source) {}
 
-    AmqpChannel(Destinations destinations, Listener listener) {
+    /// @param temporaryQueues those of the whole connection
+    AmqpChannel(Destinations destinations, Listener listener, Set<String> temporaryQueues) {
+        this.temporaryQueues = temporaryQueues;
         this.destinations = destinations;
         this.listener = listener;
     }
@@ -68,7 +83,7 @@ final class AmqpChannel {
             case BASIC_NACK -> acknowledge("nack ", arguments.getLong(), isMultiple(arguments));
             case BASIC_REJECT -> acknowledge("nack ", arguments.getLong(), false);
             case BASIC_CONSUME -> consume(method.hasNoWait(arguments), arguments);
-            case BASIC_GET -> awaitMessages(new Source(readQueue(arguments), arguments.get() == 0));
+            case BASIC_GET -> awaitMessages(subscribe(readQueue(arguments), arguments.get() == 0));
             case TX_COMMIT -> commit();
             case CONNECTION_TUNE_OK,
                     CONNECTION_CLOSE_OK,
@@ -84,6 +99,11 @@ final class AmqpChannel {
                 }
                 if (!method.hasNoWait(arguments)) {
                     awaitReply();
+                }
+                if (method == AmqpMethod.QUEUE_DECLARE) {
+                    declareQueue(arguments);
+                } else if (method == AmqpMethod.BASIC_CANCEL) {
+                    subscriptions.remove(readString(arguments));
                 }
             }
         }
@@ -109,17 +129,38 @@ final class AmqpChannel {
     private String readQueue(ByteBuffer arguments) {
         arguments.getShort(); // reserved
         var queue = readString(arguments);
-        return destinations.nameOf(queue.isEmpty() ? lastDeclaredQueue : queue);
+        return queue.isEmpty() ? lastDeclaredQueue : queue;
+    }
+
+    private void declareQueue(ByteBuffer arguments) {
+        arguments.getShort(); // reserved
+        var queue = readString(arguments);
+        if ((arguments.get() & TEMPORARY_QUEUE_FLAGS) != 0) {
+            temporaryQueues.add(queue);
+        }
+        awaitsQueueName |= queue.isEmpty();
+    }
+
+    private Source subscribe(String queue, boolean needsAck) {
+        listener.onSubscription(queue);
+        return new Source(queue, destinations.nameOf(queue), needsAck);
     }
 
     private void consume(boolean hasNoWait, ByteBuffer arguments) {
         var queue = readQueue(arguments);
         var tag = readString(arguments);
-        var source = new Source(queue, (arguments.get() & CONSUME_NO_ACK_FLAG) == 0);
-        consumers.put(tag, source);
+        var source = subscribe(queue, (arguments.get() & CONSUME_NO_ACK_FLAG) == 0);
+        if (!tag.isEmpty()) { // Otherwise the broker's reply has it.
+            addConsumer(tag, source);
+        }
         if (!hasNoWait) {
             awaitMessages(source);
         }
+    }
+
+    private void addConsumer(String tag, Source source) {
+        consumers.put(tag, source);
+        subscriptions.put(tag, source.queue);
     }
 
     private void beginPublication(ByteBuffer arguments) {
@@ -157,11 +198,12 @@ final class AmqpChannel {
     }
 
     private void acknowledge(String verb, long tag, boolean isMultiple) {
-        var queues = take(unacknowledgedQueues, tag, isMultiple);
+        var sources = take(unacknowledged, tag, isMultiple);
+        sources.forEach(it -> acknowledgedQueues.add(it.queue));
         for (var queue :
-                queues.isEmpty()
+                sources.isEmpty()
                         ? List.of(Destinations.VALUE)
-                        : queues.stream().distinct().toList()) {
+                        : sources.stream().map(Source::name).distinct().toList()) {
             write(BrokerRequest.of(verb + queue, access(), Role.ACKNOWLEDGEMENT, Wait.NOT_AT_ALL));
         }
     }
@@ -212,20 +254,21 @@ final class AmqpChannel {
                             .forEach(it -> listener.onReply(it, method == AmqpMethod.BASIC_NACK));
             case BASIC_GET_OK -> deliver(answer(), arguments.getLong());
             case BASIC_CONSUME_OK ->
-                    answer().ifPresent(it -> consumers.put(readString(arguments), it));
+                    answer().ifPresent(it -> addConsumer(readString(arguments), it));
             case QUEUE_DECLARE_OK -> {
                 lastDeclaredQueue = readString(arguments);
+                if (awaitsQueueName) { // No later consumer is likely to know that name.
+                    awaitsQueueName = false;
+                    temporaryQueues.add(lastDeclaredQueue);
+                }
                 answer();
             }
             case CHANNEL_CLOSE_OK -> {
                 answer();
                 failRequests();
             }
-            case BASIC_RETURN,
-                    BASIC_CANCEL,
-                    CHANNEL_FLOW,
-                    CONNECTION_BLOCKED,
-                    CONNECTION_UNBLOCKED -> {}
+            case BASIC_CANCEL -> subscriptions.remove(readString(arguments));
+            case BASIC_RETURN, CHANNEL_FLOW, CONNECTION_BLOCKED, CONNECTION_UNBLOCKED -> {}
             default -> answer();
         }
     }
@@ -241,20 +284,47 @@ final class AmqpChannel {
     }
 
     private void deliver(Optional<Source> from, long tag) {
-        var source = from.orElse(new Source(Destinations.VALUE, false));
+        var source = from.orElse(new Source(Destinations.VALUE, Destinations.VALUE, false));
         if (source.needsAck) {
-            unacknowledgedQueues.put(tag, source.queue);
+            unacknowledged.put(tag, source);
         }
-        listener.onDelivery(BrokerRequest.delivery("deliver " + source.queue));
+        listener.onDelivery(BrokerRequest.delivery("deliver " + source.name));
     }
 
     boolean hasUnacknowledged() {
-        return !isClosed && !unacknowledgedQueues.isEmpty();
+        return !isClosed && (!unacknowledged.isEmpty() || mayHaveUncommittedAcknowledgements());
+    }
+
+    private boolean mayHaveUncommittedAcknowledgements() {
+        return firstUncommitted.isPresent() && !acknowledgedQueues.isEmpty();
+    }
+
+    Set<String> reservedQueues(boolean includesAcknowledged) {
+        if (isClosed) {
+            return Set.of();
+        }
+        var queues = new TreeSet<String>();
+        if (includesAcknowledged || mayHaveUncommittedAcknowledgements()) {
+            queues.addAll(acknowledgedQueues);
+        }
+        unacknowledged.values().forEach(it -> queues.add(it.queue));
+        queues.removeIf(temporaryQueues::contains);
+        return queues;
+    }
+
+    boolean isSubscribedTo(String queue) {
+        return !isClosed && subscriptions.containsValue(queue);
+    }
+
+    void close() {
+        var returned = reservedQueues(false);
+        isClosed = true;
+        returned.forEach(listener::onReturned);
     }
 
     /// The broker has closed the channel, which is how it reports an error.
     void failRequests() {
-        isClosed = true;
+        close();
         take(unconfirmed, 0, true).forEach(it -> listener.onReply(it, true));
         while (!pending.isEmpty()) {
             listener.onReply(pending.remove().request, true);

@@ -4,7 +4,10 @@ import io.faultline.model.runtime.wire.BrokerReader.Listener;
 import io.faultline.model.runtime.wire.BrokerReader.Start;
 
 import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Splits AMQP 0-9-1 into the frames of its channels (section 4.2 of the specification).
@@ -26,6 +29,10 @@ final class AmqpReader implements BrokerReader.Protocol {
     private final Destinations destinations;
     private final Listener listener;
     private final Map<Short, AmqpChannel> channels = new TreeMap<>();
+
+    /// Exclusive and auto-delete queues end with their consumers. Looked up, never iterated.
+    private final Set<String> temporaryQueues = new HashSet<>();
+
     private boolean hasReadHeader;
 
     AmqpReader(Destinations destinations, Listener listener) {
@@ -79,6 +86,10 @@ final class AmqpReader implements BrokerReader.Protocol {
         var method = AmqpMethod.read(payload);
         switch (method) {
             case CONNECTION_CLOSE -> channels.values().forEach(AmqpChannel::failRequests);
+            case CONNECTION_CLOSE_OK -> {
+                channel(number).readBrokerMethod(method, payload);
+                channels.values().forEach(AmqpChannel::close);
+            }
             case CHANNEL_CLOSE -> channel(number).failRequests();
             default -> channel(number).readBrokerMethod(method, payload);
         }
@@ -89,8 +100,20 @@ final class AmqpReader implements BrokerReader.Protocol {
         return channels.values().stream().anyMatch(AmqpChannel::hasUnacknowledged);
     }
 
+    List<String> reservedQueues(boolean includesAcknowledged) {
+        return channels.values().stream()
+                .flatMap(it -> it.reservedQueues(includesAcknowledged).stream())
+                .distinct()
+                .toList();
+    }
+
+    boolean isSubscribedTo(String queue) {
+        return channels.values().stream().anyMatch(it -> it.isSubscribedTo(queue));
+    }
+
     private AmqpChannel channel(short number) {
-        return channels.computeIfAbsent(number, _ -> new AmqpChannel(destinations, listener));
+        return channels.computeIfAbsent(
+                number, _ -> new AmqpChannel(destinations, listener, temporaryQueues));
     }
 
     private static boolean hasFrame(ByteBuffer bytes) {

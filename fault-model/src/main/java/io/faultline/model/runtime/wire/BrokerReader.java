@@ -2,6 +2,8 @@ package io.faultline.model.runtime.wire;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
 
 /// Reads both directions of a connection, if it turns out to lead to a message broker.
 public final class BrokerReader {
@@ -30,6 +32,20 @@ public final class BrokerReader {
 
         /// The client has sent it. [#onRequest] follows.
         default void onGroupRequest(GroupRequest request) {}
+
+        /// A consumer of Kafka asks for records.
+        default void onFetch() {}
+
+        /// A client of AMQP asks for one message of a queue, or for all.
+        default void onSubscription(String queue) {}
+
+        /// A channel of AMQP has been closed without acknowledging messages of this queue.
+        default void onReturned(String queue) {}
+
+        /// The broker has sent a response that may have messages, which are not read.
+        ///
+        /// @param knownTimeout after which it repeats them; zero if that is unknown
+        default void onUnreadDeliveries(Duration knownTimeout) {}
     }
 
     /// Each method consumes one frame, or returns false if that is incomplete. It throws an
@@ -73,6 +89,10 @@ public final class BrokerReader {
         return protocol != null;
     }
 
+    public boolean hasGivenUp() {
+        return isOtherProtocol;
+    }
+
     /// Whether the broker may discard a repeated publication, as Kafka does for an idempotent
     /// producer, and JetStream for a known `Nats-Msg-Id`.
     public boolean mayDeduplicate(BrokerRequest publication) {
@@ -84,6 +104,24 @@ public final class BrokerReader {
     /// this connection, as in AMQP.
     public boolean reservesMessages() {
         return protocol instanceof AmqpReader amqp && amqp.hasUnacknowledged();
+    }
+
+    /// Whether clients get messages only from the queues to which they subscribe, as in AMQP.
+    public boolean hasQueues() {
+        return protocol instanceof AmqpReader;
+    }
+
+    /// The queues of unacknowledged messages, except those that end with their consumers.
+    ///
+    /// @param mayHaveLostAcknowledgements whether acknowledged messages count too
+    public List<String> reservedQueues(boolean mayHaveLostAcknowledgements) {
+        return protocol instanceof AmqpReader amqp
+                ? amqp.reservedQueues(mayHaveLostAcknowledgements)
+                : List.of();
+    }
+
+    public boolean isSubscribedTo(String queue) {
+        return protocol instanceof AmqpReader amqp && amqp.isSubscribedTo(queue);
     }
 
     /// Whether a group decides which consumer gets a message, as in Kafka.

@@ -7,6 +7,7 @@ import io.faultline.model.runtime.wire.BrokerReader.Start;
 import io.faultline.model.runtime.wire.BrokerRequest.Wait;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -167,11 +168,22 @@ final class KafkaReader implements BrokerReader.Protocol {
                 send(
                         header,
                         BrokerRequest.of(name, Access.UNKNOWN, Role.OTHER, Wait.IDLY),
-                        _ -> {});
+                        response -> readUnknownResponse(header, response));
             }
             case FETCH -> fetch(header, header.fieldsOf(frame));
             case END_TXN -> endTransaction(header, header.fieldsOf(frame));
             default -> commitOffsets(header, header.fieldsOf(frame));
+        }
+    }
+
+    private void readUnknownResponse(Header header, ByteBuffer response) {
+        if (header.api == KafkaApi.SHARE_FETCH && header.version >= 1) {
+            var fields = header.fieldsOf(response);
+            fields.skip(Integer.BYTES + Short.BYTES); // throttle time and error
+            fields.string(); // error message
+            listener.onUnreadDeliveries(Duration.ofMillis(fields.int32())); // acquisition lock
+        } else if (header.api == KafkaApi.SHARE_FETCH || header.api == KafkaApi.FETCH) {
+            listener.onUnreadDeliveries(Duration.ZERO);
         }
     }
 
@@ -277,7 +289,11 @@ final class KafkaReader implements BrokerReader.Protocol {
     }
 
     private void fetch(Header header, KafkaFields request) {
-        var verb = isFromFollower(request) ? "replicate " : "deliver ";
+        boolean isReplication = isFromFollower(request);
+        if (!isReplication) {
+            listener.onFetch();
+        }
+        var verb = isReplication ? "replicate " : "deliver ";
         send(
                 header,
                 BrokerRequest.housekeeping(Wait.IDLY),

@@ -102,13 +102,17 @@ final class Lan {
 
     /// A socket that listens on [#PORT] of a machine.
     TcpCalls openListener(int machine) {
+        return openListener(machine, PORT);
+    }
+
+    TcpCalls openListener(int machine, int port) {
         return now(() -> {
             var socket = machine(machine).tcp();
             socket.setOption(
                     SocketOption.SO_REUSEADDR.level.number,
                     SocketOption.SO_REUSEADDR.numberInLevel,
                     1);
-            socket.bind(Address.ANY, PORT);
+            socket.bind(Address.ANY, port);
             socket.listen(50);
             return socket;
         });
@@ -116,9 +120,13 @@ final class Lan {
 
     /// A socket of a machine that connects to [#PORT] of another.
     TcpCalls connect(int from, int to) {
+        return connect(from, to, PORT);
+    }
+
+    TcpCalls connect(int from, int to, int port) {
         return now(() -> {
             var socket = machine(from).tcp();
-            socket.connect(machine(to).address(), PORT);
+            socket.connect(machine(to).address(), port);
             return socket;
         });
     }

@@ -1,230 +1,320 @@
 package io.faultline.model.runtime.net;
 
+import static io.faultline.model.runtime.net.ReplayedBroker.BROKER;
+import static io.faultline.model.runtime.net.ReplayedBroker.CONSUMER;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.faultline.linux.TcpCalls;
-import io.faultline.model.history.DueRedeliveries;
-import io.faultline.model.observation.CallObserved;
-import io.faultline.model.runtime.wire.BrokerReader;
+import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.Pause;
+import io.faultline.model.runtime.wire.RecordedWrite;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.io.IOException;
-import java.time.Duration;
-import java.util.Base64;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A run knows for how long a broker may repeat a delivery. The tests replay lines of the
 /// recordings of real clients and brokers.
 class RedeliveriesTest {
-    private static final int CONSUMER = 0;
-    private static final int BROKER = 1;
+    private static final String AMQP = "amqp.txt";
+    private static final String NATS = "nats.txt";
+    private static final String KAFKA = "kafka.txt";
+    private static final String ORDERS = "deliver orders";
+    private static final String STREAM = "deliver ORDERS";
 
     // The last lines of steps in the recordings.
+    private static final int AMQP_SUBSCRIBED = 26;
     private static final int AMQP_DELIVERED = 27;
+    private static final int AMQP_CANCELLED = 29;
     private static final int AMQP_ACKNOWLEDGED = 30;
+    private static final int AMQP_DELIVERED_FROM_TEMPORARY_QUEUE = 42;
     private static final int NATS_DELIVERED = 25;
     private static final int NATS_REDELIVERED = 27;
     private static final int NATS_ACKNOWLEDGED = 29;
     private static final int KAFKA_JOINED = 44;
+    private static final int KAFKA_FETCHED = 47;
     private static final int KAFKA_DELIVERED = 50;
     private static final int KAFKA_LEFT = 82;
 
     /// The first line of the connection to the coordinator of the group.
     private static final int COORDINATOR_START = 35;
 
+    /// The client closes the channel of its consumer, and the broker confirms that.
+    private static final int AMQP_CHANNEL_CLOSE = 57;
+
+    /// The same for its connection.
+    private static final int AMQP_CONNECTION_CLOSE = 63;
+
+    /// The only connection of AMQP or NATS.
+    private static final String CONNECTION = "1";
+
     private static final String NATS_ACK = "PUB $JS.ACK.ORDERS.w.1.1.1.0.0 4\r\n%s\r\n";
 
+    /// On the channel of the consumer.
+    private static final String AMQP_TX_SELECT = "\1\0\1\0\0\0\4\0\132\0\12\316";
+
+    /// It only gives the consumer's absence an end.
+    private static final Fault FAULT = new Pause(Hosts.SECOND_HOST);
+
     private final Lan lan = Lan.of(2, 1);
+    private final ReplayedBroker broker = new ReplayedBroker(lan, Lan.PORT);
 
-    /// Both ends, by their names in a recording.
-    private final Map<String, TcpCalls[]> connections = new HashMap<>();
-
-    private TcpCalls listener = lan.openListener(BROKER);
-
-    private static List<String> linesOf(String recording) throws IOException {
-        try (var in = BrokerReader.class.getResourceAsStream(recording)) {
-            return new String(in.readAllBytes(), ISO_8859_1).lines().toList();
-        }
+    private void replayUntil(String recording, int lastLine) {
+        broker.reconnect(recording, 1, lastLine);
     }
 
-    private void replay(String recording, int firstLine, int lastLine) throws IOException {
-        linesOf(recording).subList(firstLine - 1, lastLine).forEach(this::replay);
+    private void sendText(String text) {
+        broker.deliver(new RecordedWrite(CONNECTION, true, text.getBytes(ISO_8859_1)));
     }
 
-    private void replay(String line) {
-        var words = line.split(" ");
-        var ends = connections.computeIfAbsent(words[0], _ -> connect());
-        int sender = ">".equals(words[1]) ? CONSUMER : BROKER;
-        lan.now(() -> Lan.write(ends[sender], Base64.getDecoder().decode(words[2])));
-        lan.advanceTime(5).read(ends[1 - sender]);
+    private void sendAmqpAcknowledgement() {
+        replayUntil(AMQP, AMQP_CANCELLED);
+        broker.send(RecordedWrite.in(AMQP).get(AMQP_ACKNOWLEDGED - 1));
     }
 
-    private TcpCalls[] connect() {
-        var client = lan.connect(CONSUMER, BROKER);
-        lan.advanceTime(5);
-        return new TcpCalls[] {client, lan.now(listener::accept)};
+    private void crashConsumerUntilNoticed() {
+        broker.crash(CONSUMER, 1);
+        broker.close(CONNECTION, BROKER);
     }
 
-    private void sendAsKafkaClient(String kind) throws IOException {
-        replay(
-                linesOf("kafka-groups.txt").stream()
-                        .filter(it -> it.startsWith(kind))
+    private void sendAsKafkaClient(String kind, String connection) {
+        var request =
+                RecordedWrite.in("kafka-groups.txt").stream()
+                        .filter(it -> it.connection().equals(kind))
                         .findFirst()
-                        .orElseThrow());
+                        .orElseThrow();
+        broker.deliver(new RecordedWrite(connection, true, request.bytes()));
     }
 
-    private void crash(int machine, int downSeconds) {
-        lan.now(() -> lan.machine(machine).powerOff());
-        connections.clear();
-        lan.advanceTime(1000L * downSeconds);
-        if (machine == BROKER) {
-            listener = lan.openListener(BROKER);
+    private void consumeAndJoinAgain(String join) {
+        replayUntil(KAFKA, KAFKA_LEFT);
+        sendAsKafkaClient(join, "coordinator");
+    }
+
+    private void fetchWithoutGroup(int lastLine) {
+        broker.reconnect(KAFKA, 1, COORDINATOR_START - 1);
+        broker.replay(KAFKA, KAFKA_JOINED + 1, lastLine);
+    }
+
+    @Test
+    void messagesOfACrashedAmqpConsumerAreAwaitedUntilItSubscribesAgain() {
+        replayUntil(AMQP, AMQP_DELIVERED);
+        broker.crash(CONSUMER, 1);
+        broker.assertAwaitedForGood(ORDERS);
+
+        broker.close(CONNECTION, BROKER);
+        replayUntil(AMQP, AMQP_SUBSCRIBED - 1);
+        broker.assertAwaitedForGood(ORDERS);
+
+        broker.replay(AMQP, AMQP_SUBSCRIBED, AMQP_SUBSCRIBED);
+        broker.assertAwaitedFor(6, ORDERS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {CONSUMER, BROKER})
+    void soAreThoseOfALiveConsumerWhoseConnectionEnds(int closingEnd) {
+        replayUntil(AMQP, AMQP_DELIVERED);
+        broker.assertNothingAwaited();
+
+        broker.close(CONNECTION, closingEnd);
+        broker.assertAwaitedForGood(ORDERS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({AMQP_SUBSCRIBED + ", false", AMQP_CANCELLED + ", true"})
+    void anotherAmqpConsumerTakesOverUnlessItHasCancelled(int lastLine, boolean isAwaitedForGood) {
+        replayUntil(AMQP, AMQP_DELIVERED);
+        for (var write : RecordedWrite.in(AMQP).subList(0, lastLine)) {
+            broker.deliver(new RecordedWrite("other", write.isByClient(), write.bytes()));
         }
+        broker.close(CONNECTION, BROKER);
+
+        assertThat(broker.awaitedIn(5)).containsExactly(ORDERS);
+        assertThat(broker.awaitedIn(600)).hasSize(isAwaitedForGood ? 1 : 0);
     }
 
-    private List<String> awaitedIn(int seconds) {
-        long then = Duration.ofMillis(lan.now()).plusSeconds(seconds).toNanos();
-        return DueRedeliveries.in(lan.run().trace(), Long.MAX_VALUE, then).stream()
-                .map(CallObserved::call)
-                .toList();
+    @ParameterizedTest
+    @ValueSource(ints = {AMQP_ACKNOWLEDGED, AMQP_DELIVERED_FROM_TEMPORARY_QUEUE})
+    void acknowledgedMessagesAndThoseOfATemporaryQueueAreNotAwaited(int lastLine) {
+        replayUntil(AMQP, lastLine);
+        crashConsumerUntilNoticed();
+
+        broker.assertNothingAwaited();
     }
 
-    private void assertAwaitedFor(int seconds, String delivery) {
-        assertThat(awaitedIn(seconds - 1)).containsExactly(delivery);
-        assertThat(awaitedIn(seconds + 1)).isEmpty();
-    }
+    @ParameterizedTest
+    @ValueSource(ints = {AMQP_CHANNEL_CLOSE, AMQP_CONNECTION_CLOSE})
+    void anAmqpConsumerThatReturnsItsMessagesInOrderNeedNotComeBack(int closeLine) {
+        replayUntil(AMQP, AMQP_DELIVERED);
+        broker.replay(AMQP, closeLine, closeLine + 1);
+        broker.close(CONNECTION, CONSUMER);
+        broker.close(CONNECTION, BROKER);
 
-    @Test
-    void messagesOfACrashedAmqpConsumerAreAwaitedUntilTheBrokerNotices() throws IOException {
-        replay("amqp.txt", 1, AMQP_DELIVERED);
-        var brokerEnd = connections.get("1")[BROKER];
-        crash(CONSUMER, 1);
-
-        assertThat(awaitedIn(600)).containsExactly("deliver orders");
-        lan.now(() -> brokerEnd.close());
-        assertThat(awaitedIn(0)).isEmpty();
-    }
-
-    @Test
-    void anAmqpAcknowledgementCountsOnceTheBrokerHasReadIt() throws IOException {
-        replay("amqp.txt", 1, AMQP_ACKNOWLEDGED - 1);
-        var ends = connections.get("1");
-        var line = linesOf("amqp.txt").get(AMQP_ACKNOWLEDGED - 1);
-        lan.now(() -> Lan.write(ends[CONSUMER], Base64.getDecoder().decode(line.split(" ")[2])));
-        crash(CONSUMER, 1);
-
-        assertThat(awaitedIn(600)).containsExactly("deliver orders");
-        lan.read(ends[BROKER]);
-        assertThat(awaitedIn(0)).isEmpty();
+        broker.assertAwaitedFor(66, ORDERS);
     }
 
     @Test
-    void aRestartedAmqpBrokerMayRepeatMessagesOnceItsConsumerIsBack() throws IOException {
-        replay("amqp.txt", 1, AMQP_ACKNOWLEDGED);
-        assertThat(awaitedIn(0)).isEmpty();
+    void anAmqpAcknowledgementCountsOnceTheBrokerHasReadIt() {
+        sendAmqpAcknowledgement();
+        broker.crash(CONSUMER, 1);
+        broker.assertAwaitedForGood(ORDERS);
 
-        crash(BROKER, 20);
-        assertAwaitedFor(46, "deliver orders");
+        broker.read(CONNECTION, BROKER);
+        broker.assertNothingAwaited();
+    }
 
-        replay("amqp.txt", 1, 1);
-        assertAwaitedFor(6, "deliver orders");
+    @Test
+    void anAmqpAcknowledgementThatTheBrokerNeverReadsDoesNotCount() {
+        sendAmqpAcknowledgement();
+        crashConsumerUntilNoticed();
+
+        broker.assertAwaitedForGood(ORDERS);
+    }
+
+    @Test
+    void anUncommittedAmqpAcknowledgementDoesNotCount() {
+        replayUntil(AMQP, AMQP_CANCELLED);
+        sendText(AMQP_TX_SELECT);
+        broker.replay(AMQP, AMQP_ACKNOWLEDGED, AMQP_ACKNOWLEDGED);
+        crashConsumerUntilNoticed();
+
+        broker.assertAwaitedForGood(ORDERS);
+    }
+
+    @Test
+    void aRestartedAmqpBrokerMayRepeatMessagesOnceItsConsumerHasSubscribed() {
+        replayUntil(AMQP, AMQP_ACKNOWLEDGED);
+        broker.assertNothingAwaited();
+
+        broker.crash(BROKER, 20);
+        replayUntil(AMQP, AMQP_SUBSCRIBED - 1);
+        broker.assertAwaitedFor(46, ORDERS);
+
+        broker.replay(AMQP, AMQP_SUBSCRIBED, AMQP_SUBSCRIBED);
+        broker.assertAwaitedFor(6, ORDERS);
     }
 
     @ParameterizedTest
     @CsvSource({"1, 35", "50, 6"})
     void aRestartedJetStreamMayRepeatAcknowledgedMessagesAfterAckWait(
-            int downSeconds, int awaitedSeconds) throws IOException {
-        replay("nats.txt", 1, NATS_ACKNOWLEDGED);
-        assertThat(awaitedIn(0)).isEmpty();
+            int downSeconds, int awaitedSeconds) {
+        replayUntil(NATS, NATS_ACKNOWLEDGED);
+        broker.assertNothingAwaited();
 
-        crash(BROKER, downSeconds);
-        replay("nats.txt", 1, 2);
+        broker.crash(BROKER, downSeconds);
+        replayUntil(NATS, 2);
 
-        assertAwaitedFor(awaitedSeconds, "deliver ORDERS");
+        broker.assertAwaitedFor(awaitedSeconds, STREAM);
     }
 
     @Test
-    void aRestartedBrokerThatGotNoAcknowledgementHasNoneToForget() throws IOException {
-        replay("nats.txt", 1, NATS_DELIVERED - 1);
-        crash(BROKER, 1);
+    void aRestartedBrokerThatGotNoAcknowledgementHasNoneToForget() {
+        replayUntil(NATS, NATS_DELIVERED - 1);
+        broker.crash(BROKER, 1);
 
-        assertThat(awaitedIn(0)).isEmpty();
+        broker.assertNothingAwaited();
     }
 
     @ParameterizedTest
     @CsvSource({"+WPI, true", "-NAK, true", "+ACK, false", "+NXT, false"})
-    void progressAndRefusalDoNotSettleAMessage(String payload, boolean isAwaited)
-            throws IOException {
-        replay("nats.txt", 1, NATS_DELIVERED);
-        var ends = connections.get("1");
-        lan.write(ends[CONSUMER], NATS_ACK.formatted(payload));
-        lan.advanceTime(5).read(ends[BROKER]);
-        crash(CONSUMER, 1);
+    void progressAndRefusalDoNotSettleAMessage(String payload, boolean isAwaited) {
+        replayUntil(NATS, NATS_DELIVERED);
+        sendText(NATS_ACK.formatted(payload));
+        broker.crash(CONSUMER, 1);
 
-        assertThat(awaitedIn(600)).hasSize(isAwaited ? 1 : 0);
+        assertThat(broker.awaitedIn(600)).hasSize(isAwaited ? 1 : 0);
     }
 
     @Test
-    void aLiveConsumersMessageIsAwaitedUntilItIsAcknowledged() throws IOException {
-        replay("nats.txt", 1, NATS_DELIVERED);
-        assertAwaitedFor(36, "deliver ORDERS");
+    void aLiveConsumersMessageIsAwaitedUntilItIsAcknowledged() {
+        replayUntil(NATS, NATS_DELIVERED);
+        broker.assertAwaitedFor(36, STREAM);
 
-        replay("nats.txt", NATS_DELIVERED + 1, NATS_REDELIVERED - 1);
-        assertThat(awaitedIn(600)).as("after its refusal").containsExactly("deliver ORDERS");
+        broker.replay(NATS, NATS_DELIVERED + 1, NATS_REDELIVERED - 1); // its refusal
+        broker.assertAwaitedForGood(STREAM);
 
-        replay("nats.txt", NATS_REDELIVERED, NATS_ACKNOWLEDGED);
-        assertThat(awaitedIn(0)).isEmpty();
+        broker.replay(NATS, NATS_REDELIVERED, NATS_ACKNOWLEDGED);
+        broker.assertNothingAwaited();
     }
 
     @Test
-    void recordsOfADeadKafkaConsumerAreAwaitedUntilItsSessionHasExpired() throws IOException {
-        replay("kafka.txt", 1, KAFKA_DELIVERED);
-        assertThat(awaitedIn(0)).isEmpty();
+    void recordsOfADeadKafkaConsumerAreAwaitedUntilItsSessionHasExpired() {
+        replayUntil(KAFKA, KAFKA_DELIVERED);
+        broker.assertNothingAwaited();
 
-        crash(CONSUMER, 1);
-        assertAwaitedFor(65, "deliver orders");
+        broker.crash(CONSUMER, 1);
+        broker.assertAwaitedFor(65, ORDERS);
 
-        replay("kafka.txt", COORDINATOR_START, KAFKA_JOINED);
-        assertAwaitedFor(50, "deliver orders");
+        broker.reconnect(KAFKA, COORDINATOR_START, KAFKA_JOINED);
+        broker.assertAwaitedFor(50, ORDERS);
     }
 
     @ParameterizedTest
     @CsvSource({"join, 14", "static, 6"})
-    void onlyAStaticMemberResumesBeforeItsSessionHasExpired(String join, int awaitedSeconds)
-            throws IOException {
-        replay("kafka.txt", 1, KAFKA_LEFT);
-        sendAsKafkaClient(join);
-        crash(CONSUMER, 1);
-        sendAsKafkaClient(join);
-        sendAsKafkaClient("offsets");
+    void onlyAStaticMemberResumesBeforeItsSessionHasExpired(String join, int awaitedSeconds) {
+        consumeAndJoinAgain(join);
+        broker.crash(CONSUMER, 1);
+        sendAsKafkaClient(join, "restarted");
+        sendAsKafkaClient("offsets", "restarted");
 
-        assertAwaitedFor(awaitedSeconds, "deliver orders");
+        broker.assertAwaitedFor(awaitedSeconds, ORDERS);
     }
 
     @ParameterizedTest
-    @CsvSource({KAFKA_JOINED + "", KAFKA_LEFT + ""})
-    void aKafkaConsumerThatHasFetchedNothingOrHasLeftIsNotAwaited(int lastLine) throws IOException {
-        replay("kafka.txt", 1, lastLine);
-        crash(CONSUMER, 1);
+    @ValueSource(ints = {KAFKA_JOINED, KAFKA_LEFT})
+    void aKafkaConsumerThatHasFetchedNothingOrHasLeftIsNotAwaited(int lastLine) {
+        replayUntil(KAFKA, lastLine);
+        broker.crash(CONSUMER, 1);
 
-        assertThat(awaitedIn(0)).isEmpty();
+        broker.assertNothingAwaited();
     }
 
     @Test
-    void aKafkaConsumerThatHangsUpCountsAsGoneUntilItsNextHeartbeat() throws IOException {
-        replay("kafka.txt", 1, KAFKA_LEFT);
-        sendAsKafkaClient("join");
-        lan.now(() -> connections.get("join")[CONSUMER].close());
-        assertThat(awaitedIn(0)).containsExactly("deliver orders");
+    void aKafkaConsumerThatHangsUpCountsAsGoneUntilItsNextHeartbeat() {
+        consumeAndJoinAgain("join");
+        broker.close("coordinator", CONSUMER);
+        assertThat(broker.awaitedIn(0)).containsExactly(ORDERS);
 
-        sendAsKafkaClient("heartbeat");
-        assertThat(awaitedIn(0)).isEmpty();
+        sendAsKafkaClient("heartbeat", "reconnected");
+        broker.assertNothingAwaited();
+    }
+
+    @Test
+    void recordsOfAKafkaConsumerWithoutAGroupAreAwaitedUntilItFetchesAgain() {
+        fetchWithoutGroup(KAFKA_DELIVERED);
+        broker.assertNothingAwaited();
+
+        broker.crash(CONSUMER, 1);
+        fetchWithoutGroup(KAFKA_FETCHED - 1);
+        broker.assertAwaitedFor(65, ORDERS);
+
+        broker.replay(KAFKA, KAFKA_FETCHED, KAFKA_FETCHED);
+        broker.assertAwaitedFor(6, ORDERS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({KAFKA_FETCHED + ", false", KAFKA_DELIVERED + ", true"})
+    void oneThatExitsIsAwaitedIfItHasGotRecords(int lastLine, boolean isAwaited) {
+        fetchWithoutGroup(lastLine);
+        broker.close("6", CONSUMER);
+
+        assertThat(broker.awaitedIn(0)).hasSize(isAwaited ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, true", "3000, false"})
+    void theAbsenceOfAConsumerCountsFromTheEndOfTheFaultThatHasStruckIt(
+            int faultStart, boolean isAwaited) {
+        var faulty = Lan.of(2, 1).withFaultDuring(faultStart, 100_000, FAULT);
+        var kafka = new ReplayedBroker(faulty, Lan.PORT);
+        kafka.replay(KAFKA, 1, KAFKA_DELIVERED);
+        faulty.advanceTime(2000 - faulty.now());
+        kafka.crash(CONSUMER, 99);
+
+        assertThat(kafka.awaitedIn(60)).hasSize(isAwaited ? 1 : 0);
+        assertThat(kafka.awaitedIn(70)).isEmpty();
     }
 }

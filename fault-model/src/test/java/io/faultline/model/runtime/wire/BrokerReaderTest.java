@@ -11,19 +11,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// The messages of brokers are named without their values. The recordings are from real clients and
-/// servers. Each line has the number of a connection, `>` for the client, and bytes in Base64.
+/// The messages of brokers are named without their values.
 class BrokerReaderTest {
     private final Destinations destinations = new Destinations();
     private final List<String> calls = new ArrayList<>();
@@ -63,22 +60,15 @@ class BrokerReaderTest {
                 });
     }
 
-    private List<String> linesOf(String recording) throws IOException {
-        try (var in = getClass().getResourceAsStream(recording)) {
-            return new String(in.readAllBytes(), ISO_8859_1).lines().toList();
-        }
-    }
-
-    private void replay(String recording, int pieceSize) throws IOException {
+    private void replay(String recording, int pieceSize) {
         var readers = new TreeMap<String, BrokerReader>();
-        for (var line : linesOf(recording)) {
-            var words = line.split(" ");
-            var connection = readers.computeIfAbsent(words[0], _ -> newReader());
-            var bytes = Base64.getDecoder().decode(words[2]);
+        for (var write : RecordedWrite.in(recording)) {
+            var connection = readers.computeIfAbsent(write.connection(), _ -> newReader());
+            var bytes = write.bytes();
             for (int from = 0; from < bytes.length; from += pieceSize) {
                 var piece =
                         Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + pieceSize));
-                if (">".equals(words[1])) {
+                if (write.isByClient()) {
                     connection.readClient(piece);
                 } else {
                     connection.readBroker(piece);
@@ -89,7 +79,7 @@ class BrokerReaderTest {
     }
 
     @Test
-    void thePolicyOfAConsumerIsReadFromItsDescription() throws IOException {
+    void thePolicyOfAConsumerIsReadFromItsDescription() {
         replay("nats.txt", 7);
 
         assertThat(destinations.policyOf(new StreamMessage.Consumer("ORDERS", "w")))
@@ -108,16 +98,17 @@ class BrokerReaderTest {
     /// A scenario may aim at any name that such messages have without this reader.
     @ParameterizedTest
     @CsvSource({"amqp.txt, 5672", "kafka.txt, 9092", "nats.txt, 4222"})
-    void theEarlierNamesOfMessagesAreRecognised(String recording, int port) throws IOException {
+    void theEarlierNamesOfMessagesAreRecognised(String recording, int port) {
         var plainReader = new CallReader(port, new HttpRoutes());
         var names = new TreeSet<String>();
-        for (var line : linesOf(recording)) {
-            var words = line.split(" ");
-            var bytes = Base64.getDecoder().decode(words[2]);
-            if (line.startsWith("1 >")) {
-                plainReader.readRequests(bytes).forEach(it -> names.add(it.name()));
-            } else if (line.startsWith("1 <")) {
-                plainReader.readReply(bytes);
+        for (var write : RecordedWrite.in(recording)) {
+            if (!"1".equals(write.connection())) {
+                continue;
+            }
+            if (write.isByClient()) {
+                plainReader.readRequests(write.bytes()).forEach(it -> names.add(it.name()));
+            } else {
+                plainReader.readReply(write.bytes());
             }
         }
 
@@ -134,7 +125,7 @@ class BrokerReaderTest {
     /// pika 1.2 and RabbitMQ 3.10, with heartbeats, an empty `get` and a channel that is reopened.
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 100_000})
-    void amqpMessagesAreNamedByExchangeAndKeyOrByQueue(int pieceSize) throws IOException {
+    void amqpMessagesAreNamedByExchangeAndKeyOrByQueue(int pieceSize) {
         replay("amqp.txt", pieceSize);
 
         assertThat(calls)
@@ -165,7 +156,7 @@ class BrokerReaderTest {
     /// progress and an empty pull.
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 100_000})
-    void natsMessagesAreNamedBySubjectOrStream(int pieceSize) throws IOException {
+    void natsMessagesAreNamedBySubjectOrStream(int pieceSize) {
         replay("nats.txt", pieceSize);
 
         assertThat(calls)
@@ -197,7 +188,7 @@ class BrokerReaderTest {
     /// `acks=0`, empty polls, a commit without progress, and a transaction.
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 100_000})
-    void kafkaMessagesAreNamedByTopic(int pieceSize) throws IOException {
+    void kafkaMessagesAreNamedByTopic(int pieceSize) {
         replay("kafka.txt", pieceSize);
 
         assertThat(calls)
@@ -221,7 +212,7 @@ class BrokerReaderTest {
 
     /// Written by the message classes of that client, in each version that it has.
     @Test
-    void allVersionsOfKafkaAreRead() throws IOException {
+    void allVersionsOfKafkaAreRead() {
         replay("kafka-versions.txt", 100_000);
 
         assertThat(calls.stream().collect(Collectors.groupingBy(it -> it, Collectors.counting())))
@@ -240,7 +231,7 @@ class BrokerReaderTest {
 
     /// Written in the same way. From version 8 on, each request for offsets names two groups.
     @Test
-    void allVersionsOfKafkasGroupRequestsAreRead() throws IOException {
+    void allVersionsOfKafkasGroupRequestsAreRead() {
         replay("kafka-groups.txt", 100_000);
 
         assertThat(

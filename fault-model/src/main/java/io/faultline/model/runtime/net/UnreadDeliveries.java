@@ -1,0 +1,50 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.history.DueRedeliveries.Delivery;
+import io.faultline.model.observation.CallObserved.Access;
+import io.faultline.model.observation.CallObserved.CallSent;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Stands in for the deliveries that cannot be read, as behind TLS or in a share group of Kafka.
+/// Any fault may have prevented their acknowledgements. A [RedeliveryWindow] that is never resumed
+/// outlasts the default timeouts: 30 s for JetStream and share groups, 45 s for Kafka's other
+/// groups, and 30 s until RabbitMQ's heartbeat finds a restarted host.
+final class UnreadDeliveries {
+    private static final String NAME = "deliver *";
+
+    private final Map<CallSent, Link> links = new LinkedHashMap<>();
+    private List<RedeliveryWindow> windows = List.of();
+
+    private record Link(Delivery first, Duration timeout) {}
+
+    /// @param timeout after which a broker that has no acknowledgement repeats a delivery; zero if
+    ///   it is unknown
+    void add(NodeId broker, NodeId client, Duration timeout) {
+        var call = new CallSent(broker, client, NAME, Access.READ);
+        links.merge(
+                call,
+                new Link(new Delivery(call, Kronos.currentTime()), timeout),
+                (known, _) ->
+                        known.timeout.compareTo(timeout) < 0
+                                ? new Link(known.first, timeout)
+                                : known);
+    }
+
+    /// A fault has taken effect or has ended.
+    void onDisturbance() {
+        windows =
+                links.values().stream()
+                        .map(it -> new RedeliveryWindow(it.first, it.timeout))
+                        .toList();
+    }
+
+    List<RedeliveryWindow> windows() {
+        return windows;
+    }
+}
