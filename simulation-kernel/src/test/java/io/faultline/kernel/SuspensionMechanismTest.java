@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -319,6 +320,22 @@ class SuspensionMechanismTest {
         });
         assertThatThrownBy(simulation::run)
                 .hasMessageContaining("the event is blocked on a lock held by a suspended event:");
+    }
+
+    @ParameterizedTest
+    @MethodSource("available")
+    void theCallerKeepsTheMonitorsThatItHolds(SuspensionMechanism mechanism) {
+        var outer = new Object();
+        var inner = new Object();
+        var expected = run(mechanism).fingerprint();
+
+        synchronized (outer) {
+            synchronized (inner) {
+                assertThat(run(mechanism).fingerprint()).isEqualTo(expected);
+                assertThat(List.of(outer, inner)).allMatch(Thread::holdsLock);
+            }
+        }
+        assertThat(List.of(outer, inner)).noneMatch(Thread::holdsLock);
     }
 
     @ParameterizedTest
