@@ -3,6 +3,7 @@ package io.faultline.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.cluster.NetworkPartitionState;
+import io.faultline.model.cluster.NetworkPartitionState.Way;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.FaultTarget;
 import io.faultline.model.fault.NetworkSplit;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /// The HTML report of a run of programs.
 class ProgramReportTest {
@@ -68,9 +70,7 @@ class ProgramReportTest {
                                 new FaultTarget.NetworkPartition())
                         .with(
                                 new NetworkPartitionState(
-                                        TraceBuilder.time(7000),
-                                        sides,
-                                        List.of(new NetworkPartitionState.Way(0, 1))))
+                                        TraceBuilder.time(7000), sides, List.of(new Way(0, 1))))
                         .print(8000, "a", "call 1: write x 1")
                         .observeAt(
                                 8500, "network of a", new ConnectionFailed(A, B, 80, Failure.RESET))
@@ -89,6 +89,27 @@ class ProgramReportTest {
                         "call 1: write x 1; at 8.000s, failed, outcome unknown, 1.000s",
                         "8.500s a: connection with b (port 80) reset")
                 .doesNotContain("b cannot reach a", "b: leader");
+    }
+
+    @Test
+    void onlyACompletePartitionIsPrintedAsThreeSides() throws IOException {
+        assertThat(reportWithCuts(new Way(0, 1), new Way(0, 2), new Way(1, 2)))
+                .contains("fault 0: split (a | b | c)");
+        assertThat(reportWithCuts(new Way(0, 1)))
+                .contains("fault 0: split (a | b; c reaches both)");
+        assertThat(reportWithCuts(new Way(0, 1), new Way(1, 2)))
+                .contains("fault 0: split (a | b; b | c)");
+    }
+
+    /// Each of the hosts `a`, `b` and `c` is a side, and each cut closes both directions.
+    private String reportWithCuts(Way... cuts) throws IOException {
+        var sides = List.of(List.of(A), List.of(B), List.of(new NodeId("c")));
+        var closed =
+                Stream.of(cuts).flatMap(it -> Stream.of(it, new Way(it.to(), it.from()))).toList();
+        return renderReport(
+                new ProgramTrace("a", "b", "c")
+                        .injectFault(1000, "split", "", new FaultTarget.NetworkPartition())
+                        .with(new NetworkPartitionState(TraceBuilder.time(1000), sides, closed)));
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.report.timeline.FaultPeriod;
 import io.faultline.report.timeline.RunTimeline;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -37,12 +39,44 @@ final class InjectedFault {
                         .map(cut -> partitionSides(cut, timeline.hosts()));
     }
 
+    /// `a | b | c` if every side is separated from every other; otherwise the separated pairs, as
+    /// in `a | b; c reaches both`.
     private static String partitionSides(NetworkPartitionState cut, Set<String> known) {
-        return cut.sides().stream()
-                .map(side -> side.stream().map(NodeId::name).filter(known::contains).toList())
-                .filter(side -> !side.isEmpty())
-                .map(Excerpts::abbreviatedList)
-                .collect(Collectors.joining(" | "));
+        var sides =
+                cut.sides().stream()
+                        .map(side -> side.stream().filter(it -> known.contains(it.name())).toList())
+                        .filter(side -> !side.isEmpty())
+                        .toList();
+        var pairs = new ArrayList<String>();
+        var bridges = new ArrayList<NodeId>();
+        for (int i = 0; i < sides.size(); i++) {
+            var side = sides.get(i);
+            var separated =
+                    sides.stream()
+                            .filter(it -> cut.separates(side.getFirst(), it.getFirst()))
+                            .toList();
+            if (separated.isEmpty()) {
+                bridges.addAll(side);
+            }
+            sides.subList(i + 1, sides.size()).stream()
+                    .filter(separated::contains)
+                    .forEach(other -> pairs.add(names(side) + " | " + names(other)));
+        }
+        if (pairs.size() == sides.size() * (sides.size() - 1) / 2) {
+            return sides.stream().map(InjectedFault::names).collect(Collectors.joining(" | "));
+        }
+        var parts = new ArrayList<>(pairs);
+        if (!bridges.isEmpty()) {
+            parts.add(
+                    names(bridges)
+                            + (bridges.size() == 1 ? " reaches " : " reach ")
+                            + (pairs.size() == 1 ? "both" : "all"));
+        }
+        return String.join("; ", parts);
+    }
+
+    private static String names(List<NodeId> nodes) {
+        return Excerpts.abbreviatedList(nodes.stream().map(NodeId::name).toList());
     }
 
     /// Its position in the scenario.
