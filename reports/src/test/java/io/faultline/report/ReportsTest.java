@@ -7,6 +7,7 @@ import static io.faultline.report.TraceBuilder.span;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.Outcome;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.observation.Observed.OperationCompleted;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Ratio;
@@ -302,23 +303,7 @@ class ReportsTest {
     }
 
     private static Result with(Result result, UnexpectedFinding found) {
-        return new Result(
-                result.scenario(),
-                result.seed(),
-                result.fingerprint(),
-                result.outcome(),
-                result.phases(),
-                result.trace(),
-                result.measurements(),
-                result.own(),
-                result.findings(),
-                List.of(found),
-                result.verdict(),
-                result.definitions(),
-                result.places(),
-                result.partings(),
-                result.replay(),
-                result.version());
+        return RecordCopier.in(result, "found", List.of(found));
     }
 
     private static Result with(Result result, TraceBuilder trace) {
@@ -370,22 +355,6 @@ class ReportsTest {
     }
 
     private static Result with(Result result, SequencedMap<String, Measurement> measurements) {
-        return new Result(
-                result.scenario(),
-                result.seed(),
-                result.fingerprint(),
-                result.outcome(),
-                result.phases(),
-                result.trace(),
-                measurements,
-                result.own(),
-                result.findings(),
-                result.found(),
-                result.verdict(),
-                result.definitions(),
-                result.places(),
-                result.partings(),
-                result.replay(),
-                result.version());
+        return RecordCopier.in(result, "measurements", measurements);
     }
 }

@@ -1,6 +1,7 @@
 package io.faultline.report;
 
 import io.faultline.kernel.Observation;
+import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Trace;
@@ -70,6 +71,22 @@ public final class TraceBuilder {
 
     public Trace build() {
         return simulation.trace();
+    }
+
+    /// The result of a run without checks that ends at a time in milliseconds.
+    public Result resultAt(double millis) {
+        return Result.of(
+                "test",
+                1,
+                "0".repeat(64),
+                new Outcome(Outcome.Ending.END_TIME, time(millis), 1),
+                Phases.chaosUntil(time(millis)),
+                build(),
+                List.of(),
+                List.of(),
+                List.of(),
+                "replay",
+                "test");
     }
 
     public String fingerprint() {

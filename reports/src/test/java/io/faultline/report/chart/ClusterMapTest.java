@@ -6,7 +6,7 @@ import static io.faultline.report.TraceBuilder.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.kernel.Outcome;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.NetworkPartitionState.Way;
 import io.faultline.model.cluster.NodeId;
@@ -22,15 +22,12 @@ import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.observation.Observed.PartitionUp;
-import io.faultline.report.Phases;
-import io.faultline.report.Result;
 import io.faultline.report.TraceBuilder;
 import io.faultline.report.chart.ClusterMap.Tone;
 
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -163,36 +160,6 @@ class ClusterMapTest {
     }
 
     private Optional<ClusterMap> findMap(List<NetworkPartitionState> splits) {
-        var result =
-                Result.of(
-                        "test",
-                        1,
-                        "0".repeat(64),
-                        new Outcome(Outcome.Ending.END_TIME, time(20_000), 1),
-                        Phases.chaosUntil(time(20_000)),
-                        trace.build(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        "replay",
-                        "test");
-        return ClusterMap.of(
-                new Result(
-                        result.scenario(),
-                        result.seed(),
-                        result.fingerprint(),
-                        result.outcome(),
-                        result.phases(),
-                        result.trace(),
-                        result.measurements(),
-                        result.own(),
-                        result.findings(),
-                        result.found(),
-                        result.verdict(),
-                        result.definitions(),
-                        new LinkedHashMap<>(),
-                        splits,
-                        result.replay(),
-                        result.version()));
+        return ClusterMap.of(RecordCopier.in(trace.resultAt(20_000), "partings", splits));
     }
 }

@@ -5,12 +5,10 @@ import static io.faultline.report.TraceBuilder.P1;
 import static io.faultline.report.TraceBuilder.failed;
 import static io.faultline.report.TraceBuilder.healed;
 import static io.faultline.report.TraceBuilder.suspected;
-import static io.faultline.report.TraceBuilder.time;
 import static io.faultline.report.TraceBuilder.trusted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.kernel.Outcome;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.StatusReason;
@@ -23,8 +21,6 @@ import io.faultline.model.observation.Observed.QuorumLost;
 import io.faultline.model.quorum.Census;
 import io.faultline.model.quorum.StrictMajority;
 import io.faultline.model.recovery.RecoveryPhase;
-import io.faultline.report.Phases;
-import io.faultline.report.Result;
 import io.faultline.report.TraceBuilder;
 import io.faultline.report.chart.UnitCounts.Column;
 import io.faultline.report.text.Quantity;
@@ -117,7 +113,7 @@ class FailureOverviewTest {
 
     @Test
     void theQuorumShrinksOnlyIfItIsComputedFromTheView() {
-        var result = result(cascade(5));
+        var result = cascade(5).resultAt(END);
         for (var denominator : Census.Denominator.values()) {
             var rule =
                     new QuorumRule(
@@ -162,25 +158,10 @@ class FailureOverviewTest {
     }
 
     private static Figure.Drawing draw(TraceBuilder trace) {
-        return new FailureOverview().draw(result(trace));
+        return new FailureOverview().draw(trace.resultAt(END));
     }
 
     private static Overview overview(TraceBuilder trace) {
-        return Overview.of(result(trace)).orElseThrow();
-    }
-
-    private static Result result(TraceBuilder trace) {
-        return Result.of(
-                "test",
-                1,
-                "0".repeat(64),
-                new Outcome(Outcome.Ending.END_TIME, time(END), 1),
-                Phases.chaosUntil(time(END)),
-                trace.build(),
-                List.of(),
-                List.of(),
-                List.of(),
-                "replay",
-                "test");
+        return Overview.of(trace.resultAt(END)).orElseThrow();
     }
 }

@@ -2,19 +2,14 @@ package io.faultline.report.chart;
 
 import static io.faultline.report.TraceBuilder.P1;
 import static io.faultline.report.TraceBuilder.span;
-import static io.faultline.report.TraceBuilder.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.kernel.Outcome;
 import io.faultline.model.observation.Observed.OperationCompleted;
-import io.faultline.report.Phases;
-import io.faultline.report.Result;
 import io.faultline.report.TraceBuilder;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.List;
 import java.util.regex.Pattern;
 
 class LatencyPercentilesTest {
@@ -24,20 +19,7 @@ class LatencyPercentilesTest {
         for (int i = 0; i < millis.length; i++) {
             trace.at(i, new OperationCompleted(P1, span(millis[i])));
         }
-        var result =
-                Result.of(
-                        "latencies",
-                        1,
-                        "0".repeat(64),
-                        new Outcome(Outcome.Ending.END_TIME, time(1000), 9),
-                        Phases.chaosUntil(time(1000)),
-                        trace.build(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        "faultline run latencies --seed 1",
-                        "0.1.0");
-        return new LatencyPercentiles().draw(result);
+        return new LatencyPercentiles().draw(trace.resultAt(1000));
     }
 
     /// How far from the top a label of the axis of latencies is.

@@ -2,11 +2,9 @@ package io.faultline.report.chart;
 
 import static io.faultline.report.TraceBuilder.P0;
 import static io.faultline.report.TraceBuilder.P1;
-import static io.faultline.report.TraceBuilder.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.kernel.Outcome;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.StatusReason;
@@ -18,7 +16,6 @@ import io.faultline.model.observation.Observed.OperationLost;
 import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.Paused;
 import io.faultline.model.observation.Observed.Resumed;
-import io.faultline.report.Phases;
 import io.faultline.report.Result;
 import io.faultline.report.TraceBuilder;
 import io.faultline.report.TraceBuilder.Moment;
@@ -176,17 +173,6 @@ class TimelineDataTest {
     }
 
     private Result result() {
-        return Result.of(
-                "test",
-                1,
-                "0".repeat(64),
-                new Outcome(Outcome.Ending.END_TIME, time(END_MILLIS), 1),
-                Phases.chaosUntil(time(END_MILLIS)),
-                trace.build(),
-                List.of(),
-                List.of(),
-                List.of(),
-                "replay",
-                "test");
+        return trace.resultAt(END_MILLIS);
     }
 }
