@@ -256,31 +256,47 @@ final class AdjustableSettings {
             meanings.put(below, Meaning.of(component));
             add(below, component.type(), component.of(record));
         }
-        addRewrite(path, record);
+        if (record instanceof Flush flush && flush.every().isPresent()) {
+            writtenMapping(path).ifPresent(it -> addSynchronousFlush(path, it));
+        } else if (record instanceof HeartbeatTimeout && path.equals("protocol.detector")) {
+            writtenMapping(path).ifPresent(it -> addConnectionDetector(path, it));
+        }
     }
 
-    /// The safeguards that are no key, but another form of a mapping that the scenario states.
-    private void addRewrite(String path, Record record) {
-        if (!(SettingLocations.of(parsed.tree()).nodeAt(path).orElse(null)
-                instanceof Yaml.Mapping written)) {
-            return;
-        }
-        var text = YamlWriter.flow(written);
-        if (record instanceof Flush flush && flush.every().isPresent()) {
-            var synchronous = YamlWriter.flow(written.with("every", null));
-            var meaning = new Meaning("without every, responses wait for the flush", Void.class);
-            put(path, text, Nature.CONFIGURATION, true, List.of(synchronous), meaning);
-        } else if (record instanceof HeartbeatTimeout && path.equals("protocol.detector")) {
-            var watched =
-                    mapping(List.of("kind: " + Kind.name(Connections.class), "silence: " + text));
-            put(
-                    path,
-                    Kind.name(record),
-                    Nature.CONFIGURATION,
-                    false,
-                    List.of(watched),
-                    meanings.get(path));
-        }
+    private Optional<Yaml.Mapping> writtenMapping(String path) {
+        return SettingLocations.of(parsed.tree()).nodeAt(path).orElse(null)
+                        instanceof Yaml.Mapping written
+                ? Optional.of(written)
+                : Optional.empty();
+    }
+
+    /// This safeguard is the absence of a key, so the whole mapping is replaced.
+    private void addSynchronousFlush(String path, Yaml.Mapping flush) {
+        var synchronous = YamlWriter.flow(flush.with("every", null));
+        var meaning = new Meaning("without every, responses wait for the flush", Void.class);
+        put(
+                path,
+                YamlWriter.flow(flush),
+                Nature.CONFIGURATION,
+                true,
+                List.of(synchronous),
+                meaning);
+    }
+
+    /// Closed connections reveal a crash at once; the written timeouts remain for silence.
+    private void addConnectionDetector(String path, Yaml.Mapping timeouts) {
+        var detector =
+                mapping(
+                        List.of(
+                                "kind: " + Kind.name(Connections.class),
+                                "silence: " + YamlWriter.flow(timeouts)));
+        put(
+                path,
+                Kind.name(HeartbeatTimeout.class),
+                Nature.CONFIGURATION,
+                false,
+                List.of(detector),
+                meanings.get(path));
     }
 
     private boolean isWritten(String path) {
