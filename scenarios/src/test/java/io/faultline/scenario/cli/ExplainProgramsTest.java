@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /// `faultline explain` for programs.
 class ExplainProgramsTest {
@@ -94,6 +95,53 @@ class ExplainProgramsTest {
                         directory.resolve("app.yaml"),
                         "apiVersion: faultline/v2\nname: app\n" + rest)
                 .toString();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void remediesAreSoughtOnRequestAmongTheParametersButNotTheFaults() throws IOException {
+        var file =
+                writeScenario(
+                        """
+                        class App {
+                            static void main(String[] args) throws Exception {
+                                while (true) {
+                                    long before = System.currentTimeMillis();
+                                    Thread.sleep(100);
+                                    if (System.currentTimeMillis() - before > Long.parseLong(args[0])) {
+                                        IO.println("lease expired");
+                                    }
+                                }
+                            }
+                        }
+                        """,
+                        """
+                        params: { lease: 1000, unused: 5, pause: 2s }
+                        programs: { app: { main: App.java, arguments: [$lease, $unused] } }
+                        phases: { chaos: 5s }
+                        faults: [{ at: 1s, for: $pause, pause: { nodes: [app] } }]
+                        expect: { observed: [{ printed: { line: /expired/ }, count: 0 }] }
+                        """);
+
+        var plain = Cli.run("explain", file, "--out", pathOf("why"));
+        assertThat(plain.out()).doesNotContain("--set");
+        assertThat(plain.out() + plain.err()).contains("add --remedies");
+
+        var explained = Cli.run("explain", file, "--remedies", "--out", pathOf("why"));
+        assertThat(explained.code()).isZero();
+        var proposed =
+                Pattern.compile("--set (\\S+)")
+                        .matcher(explained.out())
+                        .results()
+                        .map(it -> it.group(1))
+                        .toList();
+        assertThat(proposed).as(explained.out()).singleElement().asString().startsWith("lease=");
+        assertThat(Cli.run("run", file, "--out", pathOf("run")).code()).isOne();
+        assertThat(
+                        Cli.run("run", file, "--set", proposed.getFirst(), "--out", pathOf("run"))
+                                .code())
+                .isZero();
     }
 
     @Test
