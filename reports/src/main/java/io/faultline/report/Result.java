@@ -369,7 +369,7 @@ public record Result(
 
     /// Why one of its findings came about, whether or not a check forbids it.
     public Optional<Mechanism> mechanism(Finding finding) {
-        return mechanisms.of(finding);
+        return mechanisms.of(finding, findings);
     }
 
     /// A failure of liveness explains no violation of safety, unless both are the same event. But

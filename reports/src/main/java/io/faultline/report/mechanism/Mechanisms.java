@@ -100,13 +100,15 @@ public final class Mechanisms {
     }
 
     /// Empty if the run does not tell, and for programs, whose work and timeouts are not recorded.
-    public synchronized Optional<Mechanism> of(Finding finding) {
-        return ofFindings.computeIfAbsent(finding, this::find);
+    ///
+    /// @param findings all of the run
+    public synchronized Optional<Mechanism> of(Finding finding, List<Finding> findings) {
+        return ofFindings.computeIfAbsent(finding, _ -> find(finding, findings));
     }
 
-    private Optional<Mechanism> find(Finding finding) {
+    private Optional<Mechanism> find(Finding finding, List<Finding> findings) {
         if (model.isPresent()) {
-            return inModel(finding, modelRun());
+            return inModel(finding, findings, modelRun());
         }
         return EntityActivity.in(trace).groups().isEmpty()
                 ? Optional.empty()
@@ -152,7 +154,7 @@ public final class Mechanisms {
                 .filter(it ->
                         !it.from().isAfter(witness.time()) && !it.to().isBefore(witness.time()))
                 .findFirst()
-                .flatMap(this::of)
+                .flatMap(it -> of(it, findings))
                 .or(() -> new RecoveryTrouble(modelRun()).escalation(witness));
     }
 
@@ -190,7 +192,8 @@ public final class Mechanisms {
                 end);
     }
 
-    private static Optional<Mechanism> inModel(Finding finding, ModelRun run) {
+    private static Optional<Mechanism> inModel(
+            Finding finding, List<Finding> findings, ModelRun run) {
         if (finding.is("recovery-livelock{spinning}")) {
             return new SpinningRecoveries(run, finding).explain();
         }
@@ -212,7 +215,7 @@ public final class Mechanisms {
             case Metastable.Storm it -> new SustainedOverload(run, finding).explain(it);
             case Metastable.Slump _ -> new SustainedOverload(run, finding).unevenOwners();
             case SelfInflictedOutage.Away it -> new SilentShard(run).selfStop(it.stopped());
-            case Flapping.Losses it -> new SilentShard(run).explain(it.losses().getFirst());
+            case Flapping.Losses it -> new SilentShard(run).flapping(it, findings);
             case QuorumMisperception.Refuses _ ->
                     new SilentShard(run)
                             .parkedQuorum(finding)

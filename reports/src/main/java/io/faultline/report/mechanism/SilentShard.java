@@ -2,6 +2,7 @@ package io.faultline.report.mechanism;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
+import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.detector.Healing;
@@ -13,11 +14,14 @@ import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.observation.Observed.QuorumLost;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.diagnosis.Finding;
+import io.faultline.report.diagnosis.Flapping;
 import io.faultline.report.mechanism.ShardFailures.Failure;
 import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /// Why a shard of a model that had not crashed was suspected, declared failed or killed: what
 /// silenced it, for how long, and against which timeout.
@@ -37,6 +41,28 @@ final class SilentShard {
     /// @param entry a suspicion or a declared failure
     Optional<Mechanism> explain(int entry) {
         return lossAt(entry).flatMap(it -> explain(it, ""));
+    }
+
+    /// The first loss of one shard, and the others that flapped: each has a finding of its own.
+    Optional<Mechanism> flapping(Flapping.Losses losses, List<Finding> findings) {
+        var others = new TreeSet<PartitionId>();
+        for (var finding : findings) {
+            if (finding.certificate() instanceof Flapping.Losses it) {
+                others.add(it.partition());
+            }
+        }
+        others.remove(losses.partition());
+        var mechanism = explain(losses.losses().getFirst());
+        if (others.isEmpty()) {
+            return mechanism;
+        }
+        var extent =
+                others.size() + 1 == run.shards()
+                        ? "All %s flapped, not only %s."
+                                .formatted(
+                                        Quantity.count(run.shards(), "shard"), losses.partition())
+                        : "%s flapped too.".formatted(Wording.some(others, "other shard"));
+        return mechanism.map(it -> it.followedBy(extent));
     }
 
     /// The first of the commonest kind among the failures of shards that were up.

@@ -150,6 +150,30 @@ class MechanismTest {
     }
 
     @Test
+    void flappingSaysWhichOtherShardsFlap() {
+        assertThat(whyFlapping("n1")).contains("loop: P1 is").doesNotContain("flapped");
+        assertThat(whyFlapping("n1, n3")).containsPattern("\nP[13] flapped too.\n");
+        assertThat(whyFlapping("n0, n1, n2, n3, n4")).contains("All 5 shards flapped, not only P");
+    }
+
+    private static String whyFlapping(String nodes) {
+        var text =
+                """
+                apiVersion: faultline/v2
+                name: lossy
+                topology: { partitions: 5 }
+                protocol:
+                  detector: { kind: heartbeat-timeout, heartbeat: 100ms, suspect: 150ms, failure: 30s }
+                phases: { chaos: 20s, quiet: 5s }
+                faults:
+                  - during: 1s..19s
+                    message-loss: { messages: [heartbeat], from: [%s], chance: 50%% }
+                expect: { never: [flapping] }
+                """;
+        return why(Sketch.of(new Source("test", text.formatted(nodes))));
+    }
+
+    @Test
     void aSingleAccuserIsNamedOnlyIfItIsEnough() {
         var deaf = bundled("failures/deaf-watcher");
         assertThat(why(deaf)).contains("dropped all heartbeats to n3", "(accusers: 1)");
