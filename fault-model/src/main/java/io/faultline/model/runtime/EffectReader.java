@@ -40,7 +40,7 @@ final class EffectReader {
     private final EffectSettings settings;
 
     private final Callees callees;
-    private final UncomparedCalls uncompared;
+    private final RecordedCalls recorded;
     private final OwnFiles files;
     private final Set<NodeId> tests;
 
@@ -75,7 +75,7 @@ final class EffectReader {
         this.world = world;
         this.settings = settings;
         callees = new Callees(settings);
-        uncompared = new UncomparedCalls(settings, callees);
+        recorded = new RecordedCalls(callees);
         files =
                 new OwnFiles(host ->
                         Optional.of(host)
@@ -111,11 +111,11 @@ final class EffectReader {
         }
         callees.onAnyExchange(exchange);
         if (tests.contains(exchange.from())) {
-            uncompared.onCallOfTest(exchange);
+            recorded.onCallOfTest(exchange);
             return;
         }
         callees.onExchange(exchange);
-        uncompared.onCallOfService(exchange);
+        recorded.onCallOfService(exchange);
         if (exchange.call().access() != Access.READ) {
             lastWriteAt = Kronos.currentTime();
         }
@@ -200,9 +200,9 @@ final class EffectReader {
         takeUnansweredWrites();
         callees.onStepEnded();
         if (phase == Phase.IDLE) {
-            uncompared.onIdlePeriodEnded(taken);
+            recorded.onIdlePeriodEnded(taken);
         } else {
-            uncompared.onStepEnded(taken, phase == Phase.LEARNING);
+            recorded.onStepEnded(taken, phase == Phase.LEARNING);
         }
         return taken;
     }
@@ -226,7 +226,7 @@ final class EffectReader {
         return skipped.stream()
                 .filter(it -> it.unreadHost().isPresent())
                 .map(Skipped::name)
-                .filter(it -> it.startsWith(UncomparedCalls.REDIS_PREFIX))
+                .filter(it -> it.startsWith(StoredTargets.REDIS_PREFIX))
                 .toList();
     }
 
@@ -276,7 +276,9 @@ final class EffectReader {
         }
         var unread = new TreeSet<String>();
         omissionsOfFiles().forEach(it -> unread.add(it.blindTo().orElseThrow()));
-        return uncompared.find(new UncomparedCalls.Targets(compared, leftOut, unread));
+        recorded.onStepEnded(List.of(), false);
+        var targets = new UncomparedCalls.Targets(compared, leftOut, unread);
+        return new UncomparedCalls(settings, callees, recorded, targets).find();
     }
 
     /// Whether a service has made a call that may have changed something.

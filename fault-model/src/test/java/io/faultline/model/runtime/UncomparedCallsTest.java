@@ -37,7 +37,7 @@ class UncomparedCallsTest {
                     Duration.ofSeconds(20),
                     (_, _) -> false);
     private final Callees callees = new Callees(settings);
-    private final UncomparedCalls calls = new UncomparedCalls(settings, callees);
+    private final RecordedCalls calls = new RecordedCalls(callees);
 
     @BeforeEach
     void beginLearning() {
@@ -102,7 +102,8 @@ class UncomparedCallsTest {
         var targets =
                 new UncomparedCalls.Targets(
                         Set.of("orders"), Set.of("fees"), Set.of(unreadServices));
-        return calls.find(targets).stream().map(CallKind::name).toList();
+        return new UncomparedCalls(settings, callees, calls, targets)
+                .find().stream().map(CallKind::name).toList();
     }
 
     @Test
