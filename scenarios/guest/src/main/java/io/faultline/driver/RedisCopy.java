@@ -35,7 +35,7 @@ final class RedisCopy implements StoreCopy {
     private static final int DEFAULT_DATABASES = 16;
     private static final String VALUE = "value";
 
-    /// Decoding puts it in the place of bytes that are no UTF-8.
+    /// Decoding substitutes it for bytes that are not valid UTF-8.
     private static final int REPLACEMENT_CHARACTER = 0xFFFD;
 
     /// The replies of `PTTL`.

@@ -83,7 +83,7 @@ public final class EpisodePlanner {
             int position,
             Merit merit,
             boolean isUnlikely) {
-        /// One with a queue of its own, which needs no ranking.
+        /// A candidate from a separate queue, which is not ranked.
         static Candidate unranked(Trial trial) {
             return new Candidate(Optional.empty(), trial, 0, 0, 0, Merit.OTHER_CALL, false);
         }

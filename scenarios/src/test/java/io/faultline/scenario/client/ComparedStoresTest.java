@@ -41,6 +41,9 @@ class ComparedStoresTest {
     private static final String BUYER = ShopPrograms.nameInScenario(OrderPrograms.Buyer.class);
     private static final String STUB = ShopPrograms.nameInScenario(StorePrograms.Stub.class);
     private static final String SEND_MAIL = "mail /send?<id>";
+    private static final String KILL_AT_ACK =
+            "{ episode: 1, after: { call-sent: { call: ack jobs } }, for: 1s, kill: { nodes:"
+                    + " [worker] } }";
 
     /// @param calls each loses its reply in an episode
     private static Result run(String programs, String tolerated, String... calls) {
@@ -74,6 +77,20 @@ class ComparedStoresTest {
                         Stream.of(arguments)
                                 .map(it -> "'" + it.replace("'", "''") + "'")
                                 .collect(Collectors.joining(", ")));
+    }
+
+    /// The mail can be repeated without an effect, so only the later steps can make a difference.
+    private static String shopWithRefusedMail(String... laterSteps) {
+        var steps = Stream.concat(Stream.of(SEND_MAIL), Stream.of(laterSteps));
+        return program("shop", SHOP, "", steps.toArray(String[]::new))
+                + program("mail", MAIL, "", "409", "{}");
+    }
+
+    private static String shopWithQueue(int ackWaitSeconds) {
+        var queue = QueuePrograms.class.getName();
+        return shopWithRefusedMail()
+                + program("broker", queue, "", "broker", String.valueOf(ackWaitSeconds))
+                + program("worker", queue, "", "worker");
     }
 
     private static List<String> failedChecks(Result result) {
@@ -114,8 +131,7 @@ class ComparedStoresTest {
     void aStoreThatIsNotReadIsNamedAndMustBeAcceptedUnlessItIsABroker(
             String port, String tolerated, Answer answer, String text) {
         var programs =
-                program("shop", SHOP, "", SEND_MAIL, "archive:" + port + " STORE <id>")
-                        + program("mail", MAIL, "", "409", "{}")
+                shopWithRefusedMail("archive:" + port + " STORE <id>")
                         + program("archive", ARCHIVE, "", port);
         var check = judgement(run(programs, tolerated, "POST /send"), "same-effects");
 
@@ -133,7 +149,9 @@ class ComparedStoresTest {
     })
     void theFilesOfAServiceAreAStoreThatIsNotRead(String file, String tolerated, Answer answer) {
         var check =
-                judgement(run(shopThatAppendsTo(file), tolerated, "POST /send"), "same-effects");
+                judgement(
+                        run(shopWithRefusedMail(file + " <id>"), tolerated, "POST /send"),
+                        "same-effects");
 
         assertThat(check.answer()).as(check.finding()).isEqualTo(answer);
         assertThat(check.finding()).contains("files of shop", file.replace("map:", ""));
@@ -143,12 +161,8 @@ class ComparedStoresTest {
     @ParameterizedTest
     @CsvSource({"/data/shop.log.1", "/tmp/upload", "map:/tmp/buffer"})
     void logsAndTemporaryFilesAreNoStore(String file) {
-        assertThat(failedChecks(run(shopThatAppendsTo(file), "", "POST /send"))).isEmpty();
-    }
-
-    private static String shopThatAppendsTo(String file) {
-        return program("shop", SHOP, "", SEND_MAIL, file + " <id>")
-                + program("mail", MAIL, "", "409", "{}");
+        assertThat(failedChecks(run(shopWithRefusedMail(file + " <id>"), "", "POST /send")))
+                .isEmpty();
     }
 
     @Tag("extended")
@@ -156,9 +170,7 @@ class ComparedStoresTest {
     @CsvSource({"NOOP, HELD", "MAIL FROM:<id>, INCONCLUSIVE"})
     void aGreetingOfSmtpIsNoWrite(String command, Answer answer) {
         var programs =
-                program("shop", SHOP, "", SEND_MAIL, "smtp:25 " + command)
-                        + program("mail", MAIL, "", "409", "{}")
-                        + program("smtp", ARCHIVE, "", "25");
+                shopWithRefusedMail("smtp:25 " + command) + program("smtp", ARCHIVE, "", "25");
         var check = judgement(run(programs, "", "POST /send"), "same-effects");
 
         assertThat(check.answer()).as(check.finding()).isEqualTo(answer);
@@ -179,10 +191,7 @@ class ComparedStoresTest {
     @Tag("extended")
     @Test
     void aWriteThatNeverGetsAResponseIsNamed() {
-        var programs =
-                program("shop", SHOP, "", SEND_MAIL, "hook /notify")
-                        + program("mail", MAIL, "", "409", "{}")
-                        + program("hook", STUB, "", "mute");
+        var programs = shopWithRefusedMail("hook /notify") + program("hook", STUB, "", "mute");
         var check = judgement(run(programs, "", "POST /send"), "same-effects");
 
         assertThat(check.answer()).isEqualTo(Answer.INCONCLUSIVE);
@@ -208,8 +217,7 @@ class ComparedStoresTest {
     @CsvSource({"publish orders, same-effects (missing publish orders bus)", "POST /send,"})
     void aPublicationThatNothingConsumesIsAnEffect(String lostCall, String failedCheck) {
         var programs =
-                program("shop", SHOP, "", SEND_MAIL, "nats://bus orders")
-                        + program("mail", MAIL, "", "409", "{}")
+                shopWithRefusedMail("nats://bus orders")
                         + program("bus", ShopPrograms.nameInScenario(StorePrograms.Bus.class), "");
         var fault =
                 "{ episode: 1, after: { call-sent: { call: %s } }, for: 1ms, lost-request: { call:"
@@ -223,19 +231,7 @@ class ComparedStoresTest {
     @ParameterizedTest
     @CsvSource({"90, true", "1, false"})
     void theComparisonGoesOnUntilARedelivery(int ackWait, boolean isLong) {
-        var queue = QueuePrograms.class.getName();
-        var programs =
-                program("shop", SHOP, "", SEND_MAIL)
-                        + program("mail", MAIL, "", "409", "{}")
-                        + program("broker", queue, "", "broker", String.valueOf(ackWait))
-                        + program("worker", queue, "", "worker");
-
-        var result =
-                runWithFaults(
-                        programs,
-                        "",
-                        "{ episode: 1, after: { call-sent: { call: ack jobs } }, for: 1s, kill: {"
-                                + " nodes: [worker] } }");
+        var result = runWithFaults(shopWithQueue(ackWait), "", KILL_AT_ACK);
 
         var phases = Annotation.in(result.trace(), ActualPhases.class).getFirst().value();
         var afterFault =
@@ -250,17 +246,11 @@ class ComparedStoresTest {
     @Tag("programs")
     @Test
     void theNextEpisodeWaitsUntilTheRunWithARedeliveryHasBeenCompared() {
-        var queue = QueuePrograms.class.getName();
         var result =
                 runWithFaults(
-                        program("shop", SHOP, "", SEND_MAIL)
-                                + program("mail", MAIL, "", "409", "{}")
-                                + program("broker", queue, "", "broker", "90")
-                                + program("worker", queue, "", "worker"),
+                        shopWithQueue(90),
                         "",
-                        "{ episode: 1, after: { call-sent: { call: ack jobs } }, for: 1s, kill: {"
-                            + " nodes: [worker] } }, { episode: 2, at: 0s, for: 1s, kill: { nodes:"
-                            + " [mail] } }");
+                        KILL_AT_ACK + ", { episode: 2, at: 0s, for: 1s, kill: { nodes: [mail] } }");
 
         var faults = result.timeline().faults();
         long redelivery = faults.getFirst().to() + Duration.ofSeconds(90).toNanos();
