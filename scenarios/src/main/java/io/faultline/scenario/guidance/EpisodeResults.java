@@ -23,6 +23,7 @@ public record EpisodeResults(
     /// @param provoker otherwise the trial after which it was first sent
     /// @param atFirstStart its number according to [StartWrites]. Present if the run without faults
     ///   sent it as part of a start, and in a run that struck the first start
+    /// @param copiesAtFirstStart how many of these are known to have the bytes of another
     /// @param message present if it goes to or comes from a broker
     /// @param insertion present if all its occurrences had the same
     public record SeenCall(
@@ -32,22 +33,21 @@ public record EpisodeResults(
             boolean isSteady,
             Optional<Trial> provoker,
             Optional<Integer> atFirstStart,
+            Optional<Integer> copiesAtFirstStart,
             Optional<BrokerMessage> message,
             Optional<Insertion> insertion) {
         public SeenCall(
-                Route route,
-                Access access,
-                int count,
-                boolean isSteady,
-                Optional<Trial> provoker,
-                Optional<Integer> atFirstStart,
-                Optional<BrokerMessage> message) {
-            this(route, access, count, isSteady, provoker, atFirstStart, message, Optional.empty());
-        }
-
-        public SeenCall(
                 Route route, Access access, int count, boolean isSteady, Optional<Trial> provoker) {
-            this(route, access, count, isSteady, provoker, Optional.empty(), Optional.empty());
+            this(
+                    route,
+                    access,
+                    count,
+                    isSteady,
+                    provoker,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
         }
 
         boolean hasReply() {
@@ -62,10 +62,14 @@ public record EpisodeResults(
                     (int) Math.min(Integer.MAX_VALUE, (long) count + later.count),
                     steady,
                     provoker.or(later::provoker).filter(_ -> !steady),
-                    Stream.concat(atFirstStart.stream(), later.atFirstStart.stream())
-                            .reduce(Integer::sum),
+                    sum(atFirstStart, later.atFirstStart),
+                    sum(copiesAtFirstStart, later.copiesAtFirstStart),
                     hasReply() ? message : later.message,
                     insertion.filter(it -> later.insertion.equals(Optional.of(it))));
+        }
+
+        private static Optional<Integer> sum(Optional<Integer> one, Optional<Integer> other) {
+            return Stream.concat(one.stream(), other.stream()).reduce(Integer::sum);
         }
     }
 

@@ -2,7 +2,6 @@ package io.faultline.scenario.guidance;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
-import io.faultline.model.RecordCopier;
 import io.faultline.model.effect.EffectReport;
 import io.faultline.model.fault.IncompleteRecovery;
 import io.faultline.model.history.BrokerMessage;
@@ -246,6 +245,7 @@ public final class EpisodeRun {
                                     .filter(it -> !it.strikesFirstStart())
                                     .flatMap(it -> it.prelude().or(it::trial)),
                             Optional.empty(),
+                            Optional.empty(),
                             Annotation.at(result.trace(), entry.index(), BrokerMessage.class),
                             Annotation.at(result.trace(), entry.index(), Insertion.class));
             calls.merge(route, seen, SeenCall::plus);
@@ -256,10 +256,7 @@ public final class EpisodeRun {
                     new StartWrites(
                             result.trace(), (phases.chaos().nanos() + phases.quiet().nanos()) / 2);
             calls.replaceAll((route, it) ->
-                    isStartStruck || ofFirstStart.contains(route)
-                            ? RecordCopier.in(
-                                    it, "atFirstStart", Optional.of(writes.countOf(route)))
-                            : it);
+                    isStartStruck || ofFirstStart.contains(route) ? writes.addCountsTo(it) : it);
         }
         var kept =
                 calls.values().stream()

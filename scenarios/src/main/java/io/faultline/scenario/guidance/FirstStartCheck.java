@@ -30,16 +30,21 @@ final class FirstStartCheck {
     /// The attempts of a run, in which no kill holds that may have changed the number of a write.
     List<Attempt> markAttempts(EpisodeResults results) {
         var attempts = new ArrayList<>(results.attempts());
-        var counts = new HashMap<Route, Integer>(); // looked up, never iterated
+        var seen = new HashMap<Route, SeenCall>(); // looked up, never iterated
         for (var it : results.calls()) {
-            counts.merge(it.route().between(services), it.atFirstStart().orElse(0), Integer::sum);
+            seen.merge(it.route().between(services), it, SeenCall::plus);
         }
         var routes = List.copyOf(expected.keySet());
         for (int i = 0; i < routes.size(); i++) {
             var route = routes.get(i);
             var write = expected.get(route);
             int wanted = write.atFirstStart().orElseThrow();
-            int actual = counts.getOrDefault(route, 0);
+            var struck = Optional.ofNullable(seen.get(route));
+            int actual = struck.flatMap(SeenCall::atFirstStart).orElse(0);
+            // A repeated write and a skipped one cancel in the count.
+            boolean hasNewCopy =
+                    struck.flatMap(SeenCall::copiesAtFirstStart).orElse(0) > 0
+                            && write.copiesAtFirstStart().equals(Optional.of(0));
             var kind = WriteKind.of(route.call(), write.insertion());
             // The number of a call that is sent during chaos too can vary.
             boolean isExact = write.count() == 0;
@@ -50,7 +55,8 @@ final class FirstStartCheck {
                         attempts,
                         kills.stream().limit(1).toList(),
                         describe(route, kind, actual, wanted).filter(_ -> isExact));
-            } else if (actual > wanted && (kind == WriteKind.INSERT || kind == WriteKind.APPEND)) {
+            } else if ((actual > wanted || hasNewCopy)
+                    && (kind == WriteKind.INSERT || kind == WriteKind.APPEND)) {
                 boolean isDuplicate =
                         isExact && write.insertion().isPresent() && !hasRemoval(route, results);
                 mark(
@@ -74,14 +80,18 @@ final class FirstStartCheck {
     }
 
     private static Optional<String> describe(Route route, WriteKind kind, int actual, int wanted) {
+        var difference =
+                actual == wanted
+                        ? " as without faults, but repeated one and skipped another"
+                        : ", but " + wanted + " without faults";
         return Optional.of(
-                "%s %s '%s' %s, but %s without faults"
+                "%s %s '%s' %s%s"
                         .formatted(
                                 route.from(),
                                 kind == WriteKind.INSERT ? "committed" : "sent",
                                 route.call(),
                                 Quantity.count(actual, "time"),
-                                wanted));
+                                difference));
     }
 
     /// The positions of the attempts that have killed a program at some routes and have held, in

@@ -2,6 +2,7 @@ package io.faultline.scenario.guidance;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.history.CallRepeated;
 import io.faultline.model.history.Insertion;
 import io.faultline.model.observation.CallObserved;
@@ -10,22 +11,30 @@ import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.CallObserved.CallSent;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.scenario.guidance.EpisodeResults.SeenCall;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Counts the writes of the first start, so that a run with restarts has the same numbers as one
 /// without if it has written the same data. An insert counts once it is committed, and a write that
 /// can be repeated safely counts once.
 final class StartWrites {
+    private final Trace trace;
+
     // These are looked up, never iterated.
     private final Set<String> listening = new HashSet<>();
     private final Set<String> serving = new HashSet<>();
     private final Set<Integer> repetitions = new HashSet<>();
+    private final Map<Route, Deque<Integer>> unansweredInserts = new HashMap<>();
     private final Set<Route> ongoing = new HashSet<>();
     private final Map<Route, List<Write>> writes = new HashMap<>();
 
@@ -37,17 +46,23 @@ final class StartWrites {
 
     private static final class Write {
         private final CallObserved call;
+
+        /// The trace index of its request.
+        private final int request;
+
         private final boolean isBeforeListening;
         private boolean isSettled;
 
-        private Write(CallObserved call, boolean isBeforeListening) {
+        private Write(CallObserved call, int request, boolean isBeforeListening) {
             this.call = call;
+            this.request = request;
             this.isBeforeListening = isBeforeListening;
         }
     }
 
     /// @param startEnd a call that a server still sends after this time is part of its regular work
     StartWrites(Trace trace, long startEnd) {
+        this.trace = trace;
         Annotation.in(trace, CallRepeated.class).forEach(it -> repetitions.add(it.value().entry()));
         for (var entry :
                 trace.only(
@@ -65,6 +80,7 @@ final class StartWrites {
                     listening.remove(entry.actor());
                     serving.remove(entry.actor());
                     open.remove(entry.actor());
+                    unansweredInserts.keySet().removeIf(it -> it.from().equals(entry.actor()));
                 }
                 case CallSent it -> {
                     serving.add(it.to().name());
@@ -73,39 +89,69 @@ final class StartWrites {
                     }
                     onSent(it, WriteKind.of(it.call(), insertion), entry.index());
                 }
-                case CallAnswered it when !it.error() ->
-                        onSuccess(it, WriteKind.of(it.call(), insertion));
+                case CallAnswered it ->
+                        onAnswered(it, WriteKind.of(it.call(), insertion), entry.index());
                 default -> {}
             }
         }
     }
 
+    SeenCall addCountsTo(SeenCall call) {
+        var counted = countedOf(call.route());
+        var requests = counted.stream().map(it -> it.request).collect(Collectors.toSet());
+        long copies =
+                counted.stream()
+                        .flatMap(
+                                it -> Annotation.at(trace, it.request, CallRepeated.class).stream())
+                        .filter(it -> requests.contains(it.entry()))
+                        .count();
+        return RecordCopier.in(
+                call,
+                "atFirstStart",
+                Optional.of(counted.size()),
+                "copiesAtFirstStart",
+                Optional.of((int) copies));
+    }
+
     /// Of a call that is part of the regular work, only those count that a server sends before it
     /// listens.
-    int countOf(Route route) {
-        return (int)
-                writes.getOrDefault(route, List.of()).stream()
-                        .filter(it -> it.isBeforeListening || !ongoing.contains(route))
-                        .filter(it ->
-                                it.isSettled
-                                        || it.call.access() == Access.WRITE
-                                                && !silentTransactions.contains(route))
-                        .count();
+    private List<Write> countedOf(Route route) {
+        return writes.getOrDefault(route, List.of()).stream()
+                .filter(it -> it.isBeforeListening || !ongoing.contains(route))
+                .filter(it ->
+                        it.isSettled
+                                || it.call.access() == Access.WRITE
+                                        && !silentTransactions.contains(route))
+                .toList();
     }
 
     private void onSent(CallSent call, WriteKind kind, int index) {
         // All commits have the same bytes.
         boolean isCopy =
                 repetitions.contains(index) && kind != WriteKind.APPEND && kind != WriteKind.COMMIT;
-        if (kind != WriteKind.INSERT && !isCopy) {
-            add(call).isSettled = true;
+        if (kind == WriteKind.INSERT) {
+            unansweredOf(call).add(index);
+        } else if (!isCopy) {
+            add(call, index).isSettled = true;
         }
     }
 
-    private void onSuccess(CallAnswered call, WriteKind kind) {
+    private Deque<Integer> unansweredOf(CallObserved call) {
+        return unansweredInserts.computeIfAbsent(Route.of(call), _ -> new ArrayDeque<>());
+    }
+
+    private void onAnswered(CallAnswered call, WriteKind kind, int index) {
+        // If the caller has restarted since, the request is unknown.
+        int request =
+                kind == WriteKind.INSERT && !unansweredOf(call).isEmpty()
+                        ? unansweredOf(call).remove()
+                        : index;
+        if (call.error()) {
+            return;
+        }
         var caller = call.from().name();
         switch (kind) {
-            case INSERT -> openOf(caller).add(add(call));
+            case INSERT -> openOf(caller).add(add(call, request));
             case COMMIT -> commit(call);
             case ROLLBACK -> openOf(caller).removeIf(it -> it.call.to().equals(call.to()));
             case BOUNDARY -> settleAutocommitted(caller);
@@ -136,8 +182,8 @@ final class StartWrites {
         return open.computeIfAbsent(caller, _ -> new ArrayList<>());
     }
 
-    private Write add(CallObserved call) {
-        var write = new Write(call, !listening.contains(call.from().name()));
+    private Write add(CallObserved call, int request) {
+        var write = new Write(call, request, !listening.contains(call.from().name()));
         writes.computeIfAbsent(Route.of(call), _ -> new ArrayList<>()).add(write);
         return write;
     }

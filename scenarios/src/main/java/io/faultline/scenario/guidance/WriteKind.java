@@ -40,6 +40,7 @@ enum WriteKind {
                     "WITH",
                     "EVAL",
                     "EVALSHA",
+                    "FCALL",
                     "DECR",
                     "DECRBY",
                     "INCRBYFLOAT",

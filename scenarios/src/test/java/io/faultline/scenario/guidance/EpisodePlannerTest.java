@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.random.Constant;
 import io.faultline.model.Kind;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.history.BrokerMessage;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.scenario.After;
@@ -89,15 +90,7 @@ class EpisodePlannerTest {
     void onlyAMessageWithAReplyCanLoseItAndAConsumerIsKilledBeforeAndAfterItsAcknowledgement(
             BrokerMessage.Role role, boolean hasReply, String triggers) {
         var message = Optional.of(new BrokerMessage(role, hasReply));
-        var call =
-                new SeenCall(
-                        INSERT,
-                        Access.WRITE,
-                        100,
-                        true,
-                        Optional.empty(),
-                        Optional.empty(),
-                        message);
+        var call = RecordCopier.in(regular(INSERT, Access.WRITE), "message", message);
 
         var trials = nextTrials(planner("connection-reset", call));
         var kills = nextPlan(planner("kill", call)).orElseThrow().generatedFaults();
@@ -165,14 +158,10 @@ class EpisodePlannerTest {
         var planner =
                 planner(
                         "kill",
-                        new SeenCall(
-                                create,
-                                Access.WRITE,
-                                0,
-                                false,
-                                Optional.empty(),
-                                Optional.of(1),
-                                Optional.empty()),
+                        RecordCopier.in(
+                                new SeenCall(create, Access.WRITE, 0, false, Optional.empty()),
+                                "atFirstStart",
+                                Optional.of(1)),
                         regular(COMMIT, Access.WRITE));
         planner.beginRound();
         assertThat(planner.plan(1, 0).orElseThrow().episodes())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.model.Kind;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.CallRepeated;
 import io.faultline.model.history.Insertion;
@@ -64,7 +65,10 @@ class FirstStartCheckTest {
             }
         }
         var trace = builder.build();
-        new Annotation<>(trace.get(0), new CallRepeated(copy)).attachTo(trace);
+        if (copy > 0) {
+            new Annotation<>(trace.only(CallSent.class).iterator().next(), new CallRepeated(copy))
+                    .attachTo(trace);
+        }
         var insertion =
                 Optional.ofNullable(
                         Map.of(
@@ -77,17 +81,12 @@ class FirstStartCheckTest {
             insertion.ifPresent(it -> new Annotation<>(entry, it).attachTo(trace));
         }
         var route = new Route("app", "db", name);
-        int count = new StartWrites(trace, LATE_MILLIS * 1_000_000L).countOf(route);
+
         boolean isRegular = steps.contains("serve");
-        return new SeenCall(
-                route,
-                Access.WRITE,
-                isRegular ? 1 : 0,
-                isRegular,
-                Optional.empty(),
-                Optional.of(count),
-                Optional.empty(),
-                insertion);
+        var call =
+                new SeenCall(route, Access.WRITE, isRegular ? 1 : 0, isRegular, Optional.empty());
+        return new StartWrites(trace, LATE_MILLIS * 1_000_000L)
+                .addCountsTo(RecordCopier.in(call, "insertion", insertion));
     }
 
     @ParameterizedTest
@@ -111,6 +110,13 @@ class FirstStartCheckTest {
                     PUT /a/*,      write write,              write kill copy,                           stalled
                     INSERT INTO plain,  write write,         write kill write write,                    stalled
                     INSERT INTO plain,  write write,         write kill write,                          held
+                    INSERT INTO plain,  write write,         write kill copy,                           stalled
+                    INSERT INTO plain,  write copy,          write kill copy,                           held
+                    INSERT INTO plain,  write write,         refused kill copy write,                   held
+                    INSERT INTO plain,  BEGIN write write COMMIT, BEGIN write kill BEGIN copy write COMMIT, held
+                    INSERT INTO a, write write,              write kill copy,                           uncompared
+                    POST /a,       write write,              write kill copy,                           uncompared
+                    FCALL,         write write,              write kill copy write,                     uncompared
                     INSERT INTO upsert, write write,         write kill copy write,                     held
                     INSERT INTO upsert, write write,         write kill copy,                           stalled
                     POST /a,       write write,              write kill write,                          held

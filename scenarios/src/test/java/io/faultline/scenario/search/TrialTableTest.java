@@ -2,6 +2,7 @@ package io.faultline.scenario.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.RecordCopier;
 import io.faultline.model.history.BrokerMessage;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.scenario.Judge;
@@ -121,13 +122,9 @@ class TrialTableTest {
     private List<Cell> cellsAfter(BrokerMessage.Role role, Trial.Action action, Outcome outcome) {
         var route = new Route("a", "c", "message");
         var call =
-                new SeenCall(
-                        route,
-                        Access.WRITE,
-                        9,
-                        true,
-                        Optional.empty(),
-                        Optional.empty(),
+                RecordCopier.in(
+                        new SeenCall(route, Access.WRITE, 9, true, Optional.empty()),
+                        "message",
                         Optional.of(new BrokerMessage(role, false)));
         var attempt = new Attempt(new Trial(action, route), outcome);
         coverage.add(
