@@ -62,6 +62,7 @@ public sealed interface GuestReport {
     ///
     /// @param possibleCaches the tables that stand for plain strings of Redis
     /// @param changedRedis the hosts of Redis from which some of the rows come
+    /// @param routines those of all databases; empty unless they were asked for and could be read
     /// @param error why some changes may be missing until the next report
     record TablesRead(
             List<TableRow> removed,
@@ -69,10 +70,20 @@ public sealed interface GuestReport {
             List<Skipped> skipped,
             List<String> possibleCaches,
             List<String> changedRedis,
+            Optional<List<Routine>> routines,
             Optional<String> error)
             implements GuestReport {
         /// A datagram to this port of the reader's loopback address asks for a report.
         public static final int REQUEST_PORT = 7070;
+
+        /// A datagram with this byte asks for the routines too.
+        public static final byte WITH_ROUTINES = 1;
+
+        /// A trigger, rule, function or procedure of SQL.
+        ///
+        /// @param name that of its table, if it is a trigger or a rule
+        /// @param source empty if the account may not read it
+        public record Routine(String name, boolean isTrigger, Optional<String> source) {}
 
         /// A server or a table that is not read.
         ///

@@ -245,6 +245,7 @@ public class EffectComparison {
         }
         if (baselines.areComplete()) {
             reader.endLearning();
+            reader.requestRoutines(baselines.summarize());
         }
         if (isActive) {
             intactRunsInRow++;

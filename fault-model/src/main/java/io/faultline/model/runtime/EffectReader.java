@@ -1,6 +1,7 @@
 package io.faultline.model.runtime;
 
 import io.faultline.jdk.GuestReport.TablesRead;
+import io.faultline.jdk.GuestReport.TablesRead.Routine;
 import io.faultline.jdk.GuestReport.TablesRead.Skipped;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.linux.Address;
@@ -68,6 +69,8 @@ final class EffectReader {
     private List<Skipped> skipped = List.of();
     private List<String> possibleCaches = List.of();
     private Optional<String> error = Optional.empty();
+    private Optional<List<Routine>> routines = Optional.empty();
+    private boolean areRoutinesWanted;
     private long lastWriteAt = -1;
 
     EffectReader(World world, EffectSettings settings, Set<NodeId> tests) {
@@ -100,6 +103,15 @@ final class EffectReader {
         phase = Phase.COMPARING;
         callees.endLearning();
         HostDisks.of(world).setFileListener(Optional.empty());
+    }
+
+    /// Lets the next read fetch the triggers and functions, if a table is left out.
+    void requestRoutines(List<EffectReport.Flow> flows) {
+        areRoutinesWanted =
+                leftOutOf(flows).stream()
+                        .anyMatch(it ->
+                                !it.startsWith(StoredTargets.REDIS_PREFIX)
+                                        && !acceptedCalls.containsKey(it));
     }
 
     void onExchange(Exchange exchange) {
@@ -148,7 +160,8 @@ final class EffectReader {
         }
         onRead = then;
         var socket = NameService.of(world).stack(world.node(EffectSettings.HOST)).udp();
-        socket.send(new byte[1], 0, 1, new Address(Address.LOOPBACK, TablesRead.REQUEST_PORT));
+        byte[] request = {areRoutinesWanted ? TablesRead.WITH_ROUTINES : 0};
+        socket.send(request, 0, 1, new Address(Address.LOOPBACK, TablesRead.REQUEST_PORT));
         socket.close();
     }
 
@@ -157,7 +170,9 @@ final class EffectReader {
         skipped = report.skipped();
         possibleCaches = report.possibleCaches();
         callees.onRedisRead(report.changedRedis());
+        routines = routines.or(report::routines);
         error = report.error();
+        areRoutinesWanted &= routines.isEmpty() && error.isPresent(); // A server may be down.
         endRead();
     }
 
@@ -266,19 +281,27 @@ final class EffectReader {
 
     List<EffectReport.CallKind> uncomparedCalls(List<EffectReport.Flow> flows) {
         var compared = new TreeSet<String>();
+        flows.forEach(it -> compared.addAll(it.targets()));
+        var unread = new TreeSet<String>();
+        skipped.forEach(it -> unread.add(it.name()));
+        var unreadServices = new TreeSet<String>();
+        omissionsOfFiles().forEach(it -> unreadServices.add(it.blindTo().orElseThrow()));
+        recorded.onStepEnded(List.of(), false);
+        var targets =
+                new UncomparedCalls.Targets(
+                        compared, leftOutOf(flows), unread, unreadServices, routines);
+        return new UncomparedCalls(settings, callees, recorded, targets).find();
+    }
+
+    private Set<String> leftOutOf(List<EffectReport.Flow> flows) {
         var leftOut = new TreeSet<>(caches);
         skipped.forEach(it -> leftOut.add(it.name()));
         acceptedCalls.keySet().stream().filter(it -> !acceptedCalls.get(it)).forEach(leftOut::add);
         for (var flow : flows) {
-            compared.addAll(flow.targets());
             leftOut.addAll(flow.varyingTargets());
             leftOut.addAll(flow.targetsWithVaryingData());
         }
-        var unread = new TreeSet<String>();
-        omissionsOfFiles().forEach(it -> unread.add(it.blindTo().orElseThrow()));
-        recorded.onStepEnded(List.of(), false);
-        var targets = new UncomparedCalls.Targets(compared, leftOut, unread);
-        return new UncomparedCalls(settings, callees, recorded, targets).find();
+        return leftOut;
     }
 
     /// Whether a service has made a call that may have changed something.

@@ -6,25 +6,35 @@ import io.faultline.model.runtime.StepCalls.Sent;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// Finds the calls that may have changed something left out without naming it, through a trigger, a
 /// cascade, a function or a script.
 final class HiddenWriters {
+    /// The commands of Redis that run Lua and may write.
+    private static final Set<String> SCRIPT_COMMANDS = Set.of("EVAL", "EVALSHA", "FCALL");
+
     private final RecordedCalls calls;
     private final StoredTargets stored;
     private final Set<String> leftOut;
+    private final Set<String> unread;
+    private final Optional<SqlRoutines> routines;
     private final List<Subject> changedByServer;
 
-    HiddenWriters(RecordedCalls calls, StoredTargets stored, Set<String> leftOut) {
+    HiddenWriters(RecordedCalls calls, StoredTargets stored, UncomparedCalls.Targets targets) {
         this.calls = calls;
         this.stored = stored;
-        this.leftOut = leftOut;
+        leftOut = targets.leftOut();
+        unread = targets.unread();
+        routines = targets.routines().map(SqlRoutines::new);
         changedByServer = unnamedChanges(calls.idle());
     }
 
     Set<Sent> in(StepCalls step) {
-        var suspects = new LinkedHashSet<Sent>();
+        var suspects = withRoutinesIn(step);
         for (var change : unnamedChanges(step)) {
             if (changedByServer.contains(change)) {
                 continue;
@@ -39,6 +49,43 @@ final class HiddenWriters {
                     .forEach(suspects::add);
         }
         return suspects;
+    }
+
+    /// The calls that run a trigger, a function or a script which can write something left out.
+    /// They count even if another call names that target, or if its changes are not seen.
+    Set<Sent> withRoutinesIn(StepCalls step) {
+        var exposed = new TreeSet<>(unread);
+        step.changed().stream()
+                .map(Subject::target)
+                .filter(leftOut::contains)
+                .forEach(exposed::add);
+        var suspects = new LinkedHashSet<Sent>();
+        for (var call : step.calls()) {
+            if (stored.heldBy(calls.exampleOf(call), exposed).stream()
+                    .anyMatch(it -> runsWriterOf(call, it))) {
+                suspects.add(call);
+            }
+        }
+        return suspects;
+    }
+
+    private boolean runsWriterOf(Sent call, String target) {
+        if (target.startsWith(StoredTargets.REDIS_PREFIX)) {
+            // A script can build the name of any key, and only its hash may be on the wire.
+            return call.texts().stream().anyMatch(HiddenWriters::isScript);
+        }
+        if (routines.isEmpty()) {
+            return !call.isRead() || mayCallFunction(call);
+        }
+        if (call.isRead()) {
+            return mayCallFunction(call)
+                    && routines.get().mayQueryWrite(call.kind().name(), target);
+        }
+        return call.texts().stream().anyMatch(it -> routines.get().mayChangeWrite(it, target));
+    }
+
+    private static boolean isScript(String command) {
+        return SCRIPT_COMMANDS.contains(command.split(" ", 2)[0].toUpperCase(Locale.ROOT));
     }
 
     /// The name of a query keeps the parentheses of a function.

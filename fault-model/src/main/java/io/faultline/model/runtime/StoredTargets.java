@@ -57,8 +57,13 @@ final class StoredTargets {
                             .map(Pattern::quote)
                             .collect(Collectors.joining("\\S*", " ", "( |$)")));
         }
+        return patternOfSqlName(target);
+    }
+
+    /// Finds a name with or without its schema.
+    static Pattern patternOfSqlName(String name) {
         return Pattern.compile(
-                "\\b" + Pattern.quote(target.substring(target.lastIndexOf('.') + 1)) + "\\b",
+                "\\b" + Pattern.quote(name.substring(name.lastIndexOf('.') + 1)) + "\\b",
                 Pattern.CASE_INSENSITIVE);
     }
 }

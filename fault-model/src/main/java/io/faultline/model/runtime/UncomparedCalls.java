@@ -1,5 +1,6 @@
 package io.faultline.model.runtime;
 
+import io.faultline.jdk.GuestReport.TablesRead.Routine;
 import io.faultline.model.effect.EffectReport.CallKind;
 import io.faultline.model.effect.EffectSettings;
 import io.faultline.model.history.BrokerMessage;
@@ -12,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -37,8 +39,15 @@ final class UncomparedCalls {
     private final Set<CallKind> found = new LinkedHashSet<>();
 
     /// @param compared the names of tables, keys and calls; `leftOut` likewise
+    /// @param unread the left-out tables and keys whose changes are not even seen
     /// @param unreadServices those that keep data which is not read
-    record Targets(Set<String> compared, Set<String> leftOut, Set<String> unreadServices) {}
+    /// @param routines empty if they are unknown
+    record Targets(
+            Set<String> compared,
+            Set<String> leftOut,
+            Set<String> unread,
+            Set<String> unreadServices,
+            Optional<List<Routine>> routines) {}
 
     UncomparedCalls(
             EffectSettings settings, Callees callees, RecordedCalls calls, Targets targets) {
@@ -56,7 +65,7 @@ final class UncomparedCalls {
                         settings,
                         Stream.concat(targets.compared.stream(), targets.leftOut.stream())
                                 .filter(it -> !messages.contains(it)));
-        hiddenWriters = new HiddenWriters(calls, stored, targets.leftOut);
+        hiddenWriters = new HiddenWriters(calls, stored, targets);
         for (var write : calls.writes()) {
             var example = calls.exampleOf(write);
             if (!callees.passesOn(example)
@@ -100,8 +109,12 @@ final class UncomparedCalls {
     /// Any request of the test, and any write to its service, may have caused a late write.
     private void addCausesOfLateWrites() {
         var writers = new TreeSet<String>();
+        var hidden = new HashSet<Sent>(); // looked up, never iterated
+        calls.steps().keySet().forEach(it -> hidden.addAll(hiddenWriters.withRoutinesIn(it)));
         calls.late().stream()
-                .filter(it -> isLeftOutEffect(it) && !background.contains(signatureOf(it)))
+                .filter(it ->
+                        (isLeftOutEffect(it) || hidden.contains(it))
+                                && !background.contains(signatureOf(it)))
                 .forEach(it -> writers.add(it.kind().from()));
         if (writers.isEmpty()) {
             return;

@@ -2,6 +2,7 @@ package io.faultline.model.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.jdk.GuestReport.TablesRead.Routine;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.effect.Change;
 import io.faultline.model.effect.EffectReport.CallKind;
@@ -14,6 +15,8 @@ import io.faultline.model.runtime.wire.CallReader.Call;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
 import java.util.List;
@@ -32,12 +35,16 @@ class UncomparedCallsTest {
     private final EffectSettings settings =
             new EffectSettings(
                     List.of(new NodeId("db")),
-                    List.of(),
+                    List.of(new NodeId("redis")),
                     UnaryOperator.identity(),
                     Duration.ofSeconds(20),
                     (_, _) -> false);
     private final Callees callees = new Callees(settings);
     private final RecordedCalls calls = new RecordedCalls(callees);
+
+    private Set<String> leftOut = Set.of("fees");
+    private Set<String> unread = Set.of();
+    private Optional<List<Routine>> routines = Optional.of(List.of());
 
     @BeforeEach
     void beginLearning() {
@@ -75,6 +82,14 @@ class UncomparedCallsTest {
                 new Call(sql, Access.WRITE, Optional.empty(), Optional.empty(), List.of(sql)));
     }
 
+    private void command(String name, String... commands) {
+        send(
+                "api",
+                "redis",
+                new Call(
+                        name, Access.WRITE, Optional.empty(), Optional.empty(), List.of(commands)));
+    }
+
     private void query(String from, String sql) {
         send(from, "db", new Call(sql, Access.READ, Optional.empty()));
     }
@@ -101,7 +116,11 @@ class UncomparedCallsTest {
     private List<String> uncompared(String... unreadServices) {
         var targets =
                 new UncomparedCalls.Targets(
-                        Set.of("orders"), Set.of("fees"), Set.of(unreadServices));
+                        Set.of("orders", "Redis stock"),
+                        leftOut,
+                        unread,
+                        Set.of(unreadServices),
+                        routines);
         return new UncomparedCalls(settings, callees, calls, targets)
                 .find().stream().map(CallKind::name).toList();
     }
@@ -189,6 +208,101 @@ class UncomparedCallsTest {
         endStep("orders");
 
         assertThat(uncompared()).containsExactlyInAnyOrder(ORDER, "SELECT charge (?)", "POST /buy");
+    }
+
+    private void defineTriggerOnOrders(String source) {
+        routines =
+                Optional.of(
+                        List.of(
+                                new Routine("orders", true, Optional.ofNullable(source)),
+                                new Routine(
+                                        "charge",
+                                        false,
+                                        Optional.of("insert into public.fees values (1)")),
+                                new Routine("total", false, Optional.of("return 1"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "insert into FEES values (1), true",
+        "perform charge(new.id), true",
+        "execute 'insert into ' || tg_argv[0], true",
+        ", true",
+        "new.fees_due := total(), false"
+    })
+    void anotherWriteOfALeftOutTableDoesNotHideATrigger(String source, boolean isWriter) {
+        defineTriggerOnOrders(source);
+        query("api", "SELECT FROM orders WHERE id IN (?)");
+        query("api", "SELECT total (?)");
+        query("api", "SELECT charge (?)");
+        write("api", ORDER);
+        write("api", FEE);
+        post("test", "api", "/buy");
+        endStep("orders", "fees");
+        write("api", "DELETE FROM orders");
+        post("test", "api", "/cancel");
+        endStep("orders");
+
+        assertThat(uncompared().contains(ORDER)).isEqualTo(isWriter);
+        assertThat(uncompared())
+                .filteredOn(it -> !ORDER.equals(it))
+                .containsExactlyInAnyOrder(FEE, "SELECT charge (?)", "POST /buy");
+    }
+
+    @Test
+    void anyWriteMayHaveATriggerIfTheRoutinesAreUnknown() {
+        routines = Optional.empty();
+        write("api", ORDER);
+        write("api", FEE);
+        endStep("orders", "fees");
+
+        assertThat(uncompared()).contains(ORDER);
+    }
+
+    @Test
+    void aTriggerMayWriteATableThatIsNotReadEvenAfterTheTest() {
+        unread = leftOut;
+        post("test", "api", "/buy");
+        endStep();
+        write("api", ORDER);
+        endStep("orders");
+
+        assertThat(uncompared()).isEmpty();
+        defineTriggerOnOrders("perform charge(1)");
+        assertThat(uncompared()).containsExactlyInAnyOrder(ORDER, "POST /buy");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "EVAL, eval source 1 stock",
+        "EVALSHA, EVALSHA 6b1b 1 stock",
+        "FCALL, FCALL sell 1 stock",
+        "EXEC after EVALSHA, EVALSHA 6b1b 1 stock"
+    })
+    void aScriptMayWriteAnUnreadKeyThatItDoesNotName(String name, String script) {
+        command(name, script);
+        command("DECR", "DECR stock");
+        post("test", "api", "/buy");
+        endStep("Redis stock");
+
+        assertThat(uncompared()).isEmpty();
+        leftOut = Set.of("Redis limit:*");
+        unread = leftOut;
+        assertThat(uncompared()).containsExactlyInAnyOrder(name, "POST /buy");
+    }
+
+    @Test
+    void aScriptMayWriteAKeyThatIsReadOnlyIfThatKeyChanges() {
+        leftOut = Set.of("Redis fees");
+        command("EVALSHA", "EVALSHA 6b1b 1 stock");
+        command("RPUSH", "RPUSH fees 1");
+        post("test", "api", "/buy");
+        endStep("Redis stock", "Redis fees");
+        command("FCALL", "FCALL reserve 1 stock");
+        post("test", "api", "/reserve");
+        endStep("Redis stock");
+
+        assertThat(uncompared()).containsExactlyInAnyOrder("EVALSHA", "RPUSH", "POST /buy");
     }
 
     @Test

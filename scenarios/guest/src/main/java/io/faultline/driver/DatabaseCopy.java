@@ -1,5 +1,6 @@
 package io.faultline.driver;
 
+import io.faultline.jdk.GuestReport.TablesRead.Routine;
 import io.faultline.jdk.GuestReport.TablesRead.Skipped;
 import io.faultline.jdk.TableRow;
 
@@ -7,6 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,6 +41,30 @@ final class DatabaseCopy implements StoreCopy {
     private static final String MARIADB_TABLES =
             "select table_schema, table_name from information_schema.tables where table_schema ="
                     + " database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED') order by 2";
+
+    /// The arguments of a trigger may name the table that a generic function writes.
+    private static final String POSTGRES_TRIGGERS =
+            """
+            select relname::text, pg_get_functiondef(tgfoid) || replace(encode(tgargs, 'escape'), E'\\\\000', ' ')
+            from pg_trigger join pg_class c on c.oid = tgrelid where not tgisinternal
+            union all select tablename::text, definition from pg_rules where schemaname <> 'pg_catalog'
+            """;
+
+    private static final String POSTGRES_FUNCTIONS =
+            """
+            select proname, pg_get_functiondef(p.oid) from pg_proc p join pg_namespace n on n.oid = pronamespace
+            where nspname not in ('pg_catalog', 'information_schema')
+              and not exists (select from pg_aggregate where aggfnoid = p.oid)
+              and not exists (select from pg_depend where classid = p.tableoid and objid = p.oid and deptype = 'e')
+            """;
+
+    private static final String MARIADB_TRIGGERS =
+            "select event_object_table, action_statement from information_schema.triggers where"
+                    + " trigger_schema = database()";
+
+    private static final String MARIADB_FUNCTIONS =
+            "select routine_name, routine_definition from information_schema.routines where"
+                    + " routine_schema = database()";
 
     private final String host;
     private final String name;
@@ -98,6 +124,24 @@ final class DatabaseCopy implements StoreCopy {
                     }
                     return read;
                 });
+    }
+
+    List<Routine> readRoutines() throws RequestException {
+        boolean isMariaDb = transport.isMariaDb();
+        var routines =
+                new ArrayList<>(
+                        readRoutines(isMariaDb ? MARIADB_TRIGGERS : POSTGRES_TRIGGERS, true));
+        routines.addAll(readRoutines(isMariaDb ? MARIADB_FUNCTIONS : POSTGRES_FUNCTIONS, false));
+        return routines;
+    }
+
+    private List<Routine> readRoutines(String query, boolean areTriggers) throws RequestException {
+        return transport
+                .readOnly("reading the routines of " + name, it -> TableCopy.query(it, query))
+                .stream()
+                .map(it ->
+                        new Routine(it.getFirst(), areTriggers, Optional.ofNullable(it.getLast())))
+                .toList();
     }
 
     private void listTables(Connection connection, Consumer<TableRow> removed) throws SQLException {

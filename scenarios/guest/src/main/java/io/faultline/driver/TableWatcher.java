@@ -1,6 +1,7 @@
 package io.faultline.driver;
 
 import io.faultline.jdk.GuestReport.TablesRead;
+import io.faultline.jdk.GuestReport.TablesRead.Routine;
 import io.faultline.jdk.GuestReport.TablesRead.Skipped;
 import io.faultline.jdk.TableRow;
 
@@ -54,13 +55,13 @@ public final class TableWatcher {
             requests.receive(request);
             var watcher = new TableWatcher(DriverArguments.of(arguments));
             while (true) {
-                watcher.read().send();
+                watcher.read(request.getData()[0] == TablesRead.WITH_ROUTINES).send();
                 requests.receive(request);
             }
         }
     }
 
-    private TablesRead read() {
+    private TablesRead read(boolean withRoutines) {
         var removed = new ArrayList<TableRow>();
         var added = new ArrayList<TableRow>();
         var skipped = new ArrayList<>(unreadable);
@@ -84,7 +85,24 @@ public final class TableWatcher {
                 }
             }
         }
-        return new TablesRead(removed, added, skipped, possibleCaches, changedRedis, error);
+        var routines = withRoutines ? readRoutines() : Optional.<List<Routine>>empty();
+        return new TablesRead(
+                removed, added, skipped, possibleCaches, changedRedis, routines, error);
+    }
+
+    /// Empty if a query fails. The comparison goes on, and assumes a trigger on every table.
+    private Optional<List<Routine>> readRoutines() {
+        var routines = new ArrayList<Routine>();
+        try {
+            for (var store : databases) {
+                if (store instanceof DatabaseCopy database) {
+                    routines.addAll(database.readRoutines());
+                }
+            }
+        } catch (RequestException _) {
+            return Optional.empty();
+        }
+        return Optional.of(routines);
     }
 
     /// A table has the name of its database only if its namesake in another one has changed before.

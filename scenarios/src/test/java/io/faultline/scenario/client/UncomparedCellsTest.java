@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,14 +30,16 @@ import java.util.stream.Stream;
 class UncomparedCellsTest {
     private static final String STUB = ShopPrograms.nameInScenario(StorePrograms.Stub.class);
 
-    private static final String WITH_DRIVER =
-            "classPath: '%s', libraries: ['%s'],"
-                    .formatted(
-                            Path.of("target/test-classes").toAbsolutePath(),
-                            ServiceKind.POSTGRES.jdbcDriverCoordinates().orElseThrow());
-
     @TempDir private Path directory;
     private String thresholds = "";
+    private ServiceKind database = ServiceKind.POSTGRES;
+
+    private String withDriver() {
+        return "classPath: '%s', libraries: ['%s'],"
+                .formatted(
+                        Path.of("target/test-classes").toAbsolutePath(),
+                        database.jdbcDriverCoordinates().orElseThrow());
+    }
 
     /// Loses the request of each call in one run, which must be clean.
     ///
@@ -48,7 +51,7 @@ class UncomparedCellsTest {
                 program(
                         "shop",
                         ShopPrograms.nameInScenario(StorePrograms.Shop.class),
-                        Stream.of(steps).anyMatch(it -> it.startsWith("jdbc:")) ? WITH_DRIVER : "",
+                        Stream.of(steps).anyMatch(it -> it.startsWith("jdbc:")) ? withDriver() : "",
                         Stream.concat(Stream.of("mail /send"), Stream.of(steps))
                                 .toArray(String[]::new));
         var file =
@@ -157,6 +160,60 @@ class UncomparedCellsTest {
                                 url + "insert into fees (amount) values (random())"))
                 .containsEntry("INSERT INTO orders", Status.HELD)
                 .containsEntry("INSERT INTO fees", Status.UNCOMPARED);
+    }
+
+    @Tag("slow")
+    @Tag("servers")
+    @ParameterizedTest
+    @CsvSource({"POSTGRES, postgresql", "MARIADB, mariadb"})
+    void aTriggerIsFoundAlthoughAnotherStatementWritesTheSameTable(ServiceKind kind, String scheme)
+            throws IOException {
+        ServerScenarios.assumeServerAvailable(kind);
+        database = kind;
+        var tables =
+                """
+                create table orders (item int);
+                create table notes (item int);
+                create table fees (amount float);
+                """;
+        Files.writeString(
+                directory.resolve("schema.sql"),
+                kind == ServiceKind.MARIADB
+                        ? """
+                        create database shop;
+                        use shop;
+                        %s
+                        create procedure charge() insert into fees values (1);
+                        create trigger sell after insert on orders for each row call charge();
+                        create trigger fill before insert on notes for each row set new.item = 2;
+                        """
+                                .formatted(tables)
+                        : """
+                        %s
+                        create function charge() returns void language sql as 'insert into fees values (1)';
+                        create function sell() returns trigger language plpgsql as 'begin perform charge(); return null; end';
+                        create function fill() returns trigger language plpgsql as 'begin new.item := 2; return new; end';
+                        create trigger sell after insert on orders execute function sell();
+                        create trigger fill before insert on notes for each row execute function fill();
+                        """
+                                .formatted(tables));
+        var insert = "jdbc:%s://db/shop?user=shop insert into ".formatted(scheme);
+
+        assertThat(
+                        search(
+                                "db: { service: %s, server: { init: schema.sql } }"
+                                        .formatted(kind.name().toLowerCase(Locale.ROOT)),
+                                "always: [same-effects]",
+                                insert + "orders values (1)",
+                                insert + "notes values (1)",
+                                insert
+                                        + "fees values (%s())"
+                                                .formatted(
+                                                        kind == ServiceKind.MARIADB
+                                                                ? "rand"
+                                                                : "random")))
+                .containsEntry("INSERT INTO orders", Status.UNCOMPARED)
+                .containsEntry("INSERT INTO notes", Status.HELD);
     }
 
     @Tag("slow")
