@@ -154,7 +154,7 @@ final class DelayBaseline {
     boolean wasClearlyGrowing() {
         var first = firstSeen();
         return wasGrowing()
-                && (first.size() >= DelayTrend.MIN_WRITES
+                && (first.size() >= Delays.MIN_WRITES
                         || seen.getLast().minDelayNanos() > longestDelayNanos(first));
     }
 

@@ -1,5 +1,9 @@
 package io.faultline.report.diagnosis;
 
+import static io.faultline.report.diagnosis.Delays.MIN_PERIOD_NANOS;
+import static io.faultline.report.diagnosis.Delays.PARTS;
+import static io.faultline.report.diagnosis.Delays.medianDelayNanos;
+
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.report.invariant.history.ClientCall;
@@ -84,6 +88,9 @@ public final class WriteBacklog {
     private final boolean hasTriggerEnded;
     private final DelayBaseline baseline;
 
+    private final Stragglers stragglers;
+    private final LateTail lateTail;
+    private final BacklogCourse course;
     private final DelayTrend trend;
     private final List<Write> tail;
     private final Outcome outcome;
@@ -103,8 +110,16 @@ public final class WriteBacklog {
                                 .mapToLong(it -> it.to() == RunTimeline.NEVER ? it.from() : it.to())
                                 .reduce(0, Math::max));
         baseline = new DelayBaseline(visibility, trigger, run.sloNanos());
-        trend = new DelayTrend(visibility, baseline, trigger);
-        tail = trend.tail();
+        var decided =
+                load.stream()
+                        .filter(it -> it.acknowledgedAt() >= trigger.to())
+                        .filter(it -> it.isSeen() || baseline.isLate(it))
+                        .toList();
+        stragglers = new Stragglers(visibility, baseline, trigger, decided);
+        lateTail = new LateTail(visibility, baseline, stragglers);
+        course = new BacklogCourse(visibility, baseline, lateTail);
+        trend = new DelayTrend(visibility, baseline, decided);
+        tail = lateTail.writes();
         outcome = judge();
     }
 
@@ -124,25 +139,25 @@ public final class WriteBacklog {
 
     /// Whether more time may bring writes that are still missing.
     public boolean hasMissingWrites() {
-        return trend.hasMissingWrites();
+        return lateTail.hasMissingWrites();
     }
 
     private Outcome judge() {
         var outcome = judgeDelays();
         boolean isFailure = outcome.state == State.SUSTAINED || outcome.state == State.OVERLOADED;
         boolean isExcused = !isOpenLoop() && (trigger.to() == 0 || baseline.wasClearlyGrowing());
-        var starved = trend.starved();
+        var starved = stragglers.starved();
         if (isFailure || isExcused) {
             return outcome;
         }
         if (starved.isEmpty() && outcome.state == State.RECOVERED && isOpenLoop()) {
             // New writes are in time, but the worker may have no capacity left for the old ones.
-            var left = trend.leftBehind();
-            if (trend.wereReleasedByEndOfLoad(left)) {
+            var left = stragglers.leftBehind();
+            if (stragglers.wereReleasedByEndOfLoad(left)) {
                 starved = left;
             } else if (!left.isEmpty()
                     && hasTriggerEnded
-                    && run.endNanos() - trigger.to() < DelayTrend.PARTS * allowanceNanos()) {
+                    && run.endNanos() - trigger.to() < PARTS * allowanceNanos()) {
                 return outcome(State.RECOVERED, "", Awaiting.LOAD);
             }
         }
@@ -155,15 +170,15 @@ public final class WriteBacklog {
                         .formatted(
                                 Quantity.count(starved.size(), "write"),
                                 subject(),
-                                time(DelayTrend.medianDelayNanos(starved))),
+                                time(medianDelayNanos(starved))),
                 outcome.awaiting);
     }
 
     private Outcome judgeDelays() {
         if (tail.isEmpty()) {
-            return trend.hasEnoughWrites()
+            return lateTail.hasEnoughWrites()
                     ? unlessRising(
-                            hasTriggerEnded && trend.hasJustDrained()
+                            hasTriggerEnded && lateTail.hasJustDrained()
                                     ? Awaiting.LOAD
                                     : Awaiting.NOTHING)
                     : outcome(
@@ -178,34 +193,32 @@ public final class WriteBacklog {
         // Sessions may outrun a worker, as long as it catches up when they stop.
         boolean isLoadExcessive = !isOpenLoop() && baseline.wasClearlyGrowing();
         if (visibility.isWatched() && hasTriggerEnded && !isLoadExcessive) {
-            var period = trend.period();
+            var period = lateTail.period();
             long allowance = allowanceNanos();
             if (period.length() < allowance) {
                 return unlessDrained(Awaiting.LOAD);
             }
             var recent = new Interval(period.to() - allowance, period.to());
-            if (trend.completesLateWrites(recent)) {
-                var most =
-                        new Interval(
-                                period.from() + period.length() / DelayTrend.PARTS, period.to());
-                return trend.isGrowing(recent)
+            if (course.completesLateWrites(recent)) {
+                var most = new Interval(period.from() + period.length() / PARTS, period.to());
+                return course.isGrowing(recent)
                                 || most.length() > allowance
-                                        && trend.completesLateWrites(most)
-                                        && trend.isGrowing(most)
+                                        && course.completesLateWrites(most)
+                                        && course.isGrowing(most)
                         ? failure("keeps growing")
-                        : trend.isLevel(most, run.recoveryBoundNanos())
+                        : course.isLevel(most, run.recoveryBoundNanos())
                                 ? failure("does not shrink")
                                 : unlessDrained(Awaiting.LOAD);
             }
             // Only further writes tell a single wait from a worker that now runs rarely.
-            if (trend.isInFirstWait()) {
+            if (lateTail.isInFirstWait()) {
                 return behind(
                         Awaiting.LOAD,
                         hasMissingWrites()
                                 ? ""
                                 : "; the load ended first (expect.progress prolongs it)");
             }
-            if (period.length() < DelayTrend.PARTS * allowance) {
+            if (period.length() < PARTS * allowance) {
                 return unlessDrained(Awaiting.LOAD);
             }
         }
@@ -230,15 +243,15 @@ public final class WriteBacklog {
                         .reduce(0, Math::max);
         return Math.max(
                 run.recoveryBoundNanos(),
-                DelayTrend.MIN_PERIOD_NANOS
-                        + (run.setup().recoveryBound().isPresent() ? 0 : outage));
+                MIN_PERIOD_NANOS + (run.setup().recoveryBound().isPresent() ? 0 : outage));
     }
 
     private Outcome unlessDrained(Awaiting awaiting) {
         // The final reads come after the load, whose end may have made the delays fall.
-        boolean isUnobserved =
-                !visibility.isWatched() && isOpenLoop() && tail.size() >= DelayTrend.PARTS;
-        return trend.hasDrained() && !isUnobserved ? unlessRising(awaiting) : behind(awaiting, "");
+        boolean isUnobserved = !visibility.isWatched() && isOpenLoop() && tail.size() >= PARTS;
+        return lateTail.hasDrained() && !isUnobserved
+                ? unlessRising(awaiting)
+                : behind(awaiting, "");
     }
 
     private Outcome behind(Awaiting awaiting, String remedy) {
@@ -252,8 +265,7 @@ public final class WriteBacklog {
                                         ? "were late, and %s are still missing"
                                                 .formatted(Quantity.count(missing))
                                         : "took %s to appear (median)"
-                                                .formatted(
-                                                        time(DelayTrend.medianDelayNanos(tail))));
+                                                .formatted(time(medianDelayNanos(tail))));
         return outcome(
                 missing == 0 && maySessionsOutrun() ? State.UNTESTED : State.BEHIND,
                 late + comparison() + remedy,
@@ -276,7 +288,7 @@ public final class WriteBacklog {
         return !isOpenLoop()
                 && (trigger.to() == 0 && (tail.isEmpty() || !visibility.isWatched())
                         || baseline.wasClearlyGrowing()
-                        || !visibility.isWatched() && trend.hasArrivedInBurst());
+                        || !visibility.isWatched() && lateTail.hasArrivedInBurst());
     }
 
     /// The writes are in time, or the backlog has gone, but a slow trend may only have begun.
@@ -291,27 +303,28 @@ public final class WriteBacklog {
                     "the writes of %s take longer and longer to appear: %s (median), against %s at first"
                             .formatted(
                                     subject(),
-                                    time(DelayTrend.medianDelayNanos(parts.getLast())),
-                                    time(DelayTrend.medianDelayNanos(parts.getFirst()))),
+                                    time(medianDelayNanos(parts.getLast())),
+                                    time(medianDelayNanos(parts.getFirst()))),
                     hasTriggerEnded ? Awaiting.LOAD : awaiting);
         }
         boolean isEarly = run.endNanos() - trigger.to() < 2 * allowanceNanos();
         boolean needsLoad =
-                hasTriggerEnded && (trend.isCreeping() || isEarly && trend.isSuspicious());
+                hasTriggerEnded
+                        && (trend.isCreeping() || isEarly && trend.isSuspicious(stragglers));
         return outcome(State.RECOVERED, "", needsLoad ? Awaiting.LOAD : awaiting);
     }
 
-    private Outcome failure(String course) {
-        var period = trend.period();
+    private Outcome failure(String change) {
+        var period = lateTail.period();
         var growth =
                 "the backlog of %s %s: from %s to %s in %s"
                         .formatted(
                                 subject(),
-                                course,
+                                change,
                                 Quantity.count(backlogNear(period.from())),
                                 Quantity.count(backlogNear(period.to()), "write"),
                                 time(period.length()));
-        var throughput = (double) trend.seenIn(period).size() / period.length();
+        var throughput = (double) course.seenIn(period).size() / period.length();
         if (baseline.wasHealthy(throughput, trigger.to() > 0)) {
             return outcome(
                     State.SUSTAINED,
@@ -378,7 +391,7 @@ public final class WriteBacklog {
     }
 
     private Finding finding() {
-        var period = trend.period();
+        var period = lateTail.period();
         int first = tail.getFirst().call().invocationIndex();
         return new Finding(
                 new Metastable().name(),

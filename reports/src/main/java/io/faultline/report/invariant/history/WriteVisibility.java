@@ -170,6 +170,11 @@ public record WriteVisibility(
         return writes.subList(1, writes.size());
     }
 
+    /// When the watched load ends.
+    public long loadEndNanos() {
+        return Math.min(writes.getLast().acknowledgedAt(), listTimes.getLast());
+    }
+
     /// How many acknowledged writes had not been seen at a time.
     public int backlogAt(long time) {
         return (int)
