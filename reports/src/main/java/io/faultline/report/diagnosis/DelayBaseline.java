@@ -38,7 +38,8 @@ final class DelayBaseline {
         this.visibility = visibility;
         this.slackNanos = slackNanos;
         long start = visibility.load().getFirst().acknowledgedAt();
-        period = new Interval(start, Math.clamp(trigger.from(), start, start + LENGTH_NANOS));
+        long length = visibility.beganLate() ? 0 : LENGTH_NANOS;
+        period = new Interval(start, Math.clamp(trigger.from(), start, start + length));
         seen = visibility.load().stream().filter(it -> it.seenAt() <= period.to()).toList();
         isKnown = !seen.isEmpty() || visibility.load().getFirst().seenAt() <= trigger.from();
         if (visibility.isWatched()) {

@@ -77,6 +77,9 @@ public final class WriteBacklog {
         }
     }
 
+    private static final String WATCH_REMEDY =
+            " (set clients.settleWithin to watch them during the load)";
+
     private final ProgramHistory run;
     private final WriteVisibility visibility;
     private final List<Write> load;
@@ -273,9 +276,8 @@ public final class WriteBacklog {
     }
 
     private String comparison() {
-        if (!visibility.isWatched()) {
-            return ", against no delay at first (set clients.settleWithin to watch them during the"
-                    + " load)";
+        if (!visibility.isWatched() || visibility.beganLate()) {
+            return ", against no delay at first" + WATCH_REMEDY;
         }
         return baseline.isKnown()
                 ? ", against %s at first".formatted(time(baseline.usualNanos()))
@@ -286,7 +288,10 @@ public final class WriteBacklog {
     /// Sessions may outrun a worker that catches up when they stop, unless a trigger has slowed it.
     private boolean maySessionsOutrun() {
         return !isOpenLoop()
-                && (trigger.to() == 0 && (tail.isEmpty() || !visibility.isWatched())
+                && (trigger.to() == 0
+                                && (tail.isEmpty()
+                                        || !visibility.isWatched()
+                                        || visibility.beganLate())
                         || baseline.wasClearlyGrowing()
                         || !visibility.isWatched() && lateTail.hasArrivedInBurst());
     }
@@ -343,7 +348,9 @@ public final class WriteBacklog {
         boolean isInDoubt = hasMissingWrites() || trigger.to() > 0;
         return outcome(
                 isOpenLoop() ? State.OVERLOADED : isInDoubt ? State.BEHIND : State.UNTESTED,
-                growth + ", and the service was not seen to keep up with this load before",
+                growth
+                        + ", and the service was not seen to keep up with this load before"
+                        + (visibility.beganLate() ? WATCH_REMEDY : ""),
                 Awaiting.NOTHING);
     }
 

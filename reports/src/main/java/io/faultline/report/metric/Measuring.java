@@ -108,7 +108,8 @@ public final class Measuring {
     /// Adds the time until writes are visible, if a client has watched that.
     public void addVisibility(Frame frame) {
         var all = new Part(ProgramMetrics.VISIBILITY_LATENCY, Map.of());
-        if (!course(all).clientHistory().requests().listings().isEmpty()) {
+        if (course(all).clientHistory().requests().listings().stream()
+                .anyMatch(it -> !it.beganLate())) {
             add(all, frame);
         }
     }

@@ -125,7 +125,7 @@ public enum ProgramMetrics implements Metric {
                 .distinct()
                 .filter(it -> sieve.is(Tag.NODE, it))
                 .flatMap(it -> WriteVisibility.of(it, history, sieve.end().nanos()).stream())
-                .filter(WriteVisibility::isWatched)
+                .filter(it -> it.isWatched() && !it.beganLate())
                 .flatMap(it -> it.load().stream())
                 .filter(it -> sieve.takes(new SimTime(it.acknowledgedAt())))
                 .forEach(it -> samples.add(it.delayNanos()));

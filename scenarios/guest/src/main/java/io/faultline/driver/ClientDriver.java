@@ -133,7 +133,12 @@ public final class ClientDriver {
 
     private void awaitVerify() throws InterruptedException {
         boolean hasResumed = false;
+        boolean mustList = watchPolicy() == WatchPolicy.IF_DEFERRED_OR_BEHIND;
         for (var phase = RunPhase.current(); phase != RunPhase.VERIFY; phase = RunPhase.current()) {
+            if (mustList && phase.compareTo(RunPhase.QUIET) >= 0) {
+                mustList = false;
+                watchIfBehind();
+            }
             if (phase == RunPhase.EXTENDED_LOAD && !hasResumed) {
                 hasResumed = true;
                 resumeLoad();
@@ -142,12 +147,26 @@ public final class ClientDriver {
         }
     }
 
+    private WatchPolicy watchPolicy() {
+        return WatchPolicy.valueOf(settings.requiredText("watch"));
+    }
+
+    private void watchIfBehind() {
+        if (workload instanceof SetMix set && !set.isWatched()) {
+            var earlier = set.unwatchedIds();
+            var watches = set.createWatches(watchPolicy().minPause(), true);
+            for (var watch : watches) {
+                startThread("watch", () -> watch.watchIfLacking(earlier, watches));
+            }
+        }
+    }
+
     private void watchDeferredWrites() {
-        var policy = WatchPolicy.valueOf(settings.requiredText("watch"));
+        var policy = watchPolicy();
         if (!(workload instanceof SetMix set) || policy == WatchPolicy.NEVER) {
             return;
         }
-        if (policy != WatchPolicy.IF_DEFERRED || isRestart && DeferralMark.exists()) {
+        if (policy.beginsAtOnce() || isRestart && DeferralMark.exists()) {
             startWatches(set, policy);
             return;
         }
@@ -158,7 +177,7 @@ public final class ClientDriver {
     }
 
     private static void startWatches(SetMix set, WatchPolicy policy) {
-        for (var watch : set.createWatches(policy.minPause())) {
+        for (var watch : set.createWatches(policy.minPause(), false)) {
             startThread("watch", watch::watch);
         }
     }

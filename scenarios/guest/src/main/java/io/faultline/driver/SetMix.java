@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /// The set workload of the test client, which detects lost writes: adds unique ids, optionally
@@ -37,6 +39,9 @@ final class SetMix implements OperationMix {
 
     /// Empty while the writes are not watched.
     private List<VisibilityWatch> watches = List.of();
+
+    /// The writes of the load until then.
+    private final Queue<String> unwatchedIds = new ConcurrentLinkedQueue<>();
 
     /// Whether the response to a look-up contained the id during the warm-up.
     private boolean lookupEchoesId;
@@ -172,9 +177,20 @@ final class SetMix implements OperationMix {
             wasDeferred = true;
             onDeferral.run();
         }
+        if (!isWatched()) {
+            unwatchedIds.add(written.get(ID));
+        }
         for (var watch : watches) {
             watch.onAcknowledged(written.get(ID));
         }
+    }
+
+    boolean isWatched() {
+        return !watches.isEmpty();
+    }
+
+    List<String> unwatchedIds() {
+        return List.copyOf(unwatchedIds);
     }
 
     /// Runs an action as soon as writes are known to become visible after their acknowledgement:
@@ -189,9 +205,11 @@ final class SetMix implements OperationMix {
     }
 
     /// One for each server of the list and of its copy, which are told of all further writes.
-    List<VisibilityWatch> createWatches(Duration minPause) {
-        var created = new ArrayList<>(watchesOf(listOperation, false, minPause));
-        copyOperation.ifPresent(it -> created.addAll(watchesOf(it, true, minPause)));
+    ///
+    /// @param beganLate whether the load has ended
+    List<VisibilityWatch> createWatches(Duration minPause, boolean beganLate) {
+        var created = new ArrayList<>(watchesOf(listOperation, false, beganLate, minPause));
+        copyOperation.ifPresent(it -> created.addAll(watchesOf(it, true, beganLate, minPause)));
         watches = created;
         if (!warmUpWrite.isEmpty()) {
             watch(warmUpWrite);
@@ -200,9 +218,11 @@ final class SetMix implements OperationMix {
     }
 
     private List<VisibilityWatch> watchesOf(
-            ServiceOperation place, boolean isCopy, Duration minPause) {
+            ServiceOperation place, boolean isCopy, boolean beganLate, Duration minPause) {
         return place.servers().stream()
-                .map(it -> new VisibilityWatch(() -> listIds(place, it), isCopy, it, minPause))
+                .map(it ->
+                        new VisibilityWatch(
+                                () -> listIds(place, it), isCopy, beganLate, it, minPause))
                 .toList();
     }
 

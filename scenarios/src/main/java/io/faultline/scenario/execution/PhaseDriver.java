@@ -96,9 +96,7 @@ final class PhaseDriver {
     List<Part> clientProcesses(ProgramDirectories roots, ClientServers servers) {
         var parts = new ArrayList<Part>(List.of(programs));
         var load = scenario.system().loadProfile(scenario.phases(), scenario.seed());
-        boolean probes =
-                load.isPresent()
-                        || !scenario.expect().progress().equals(Optional.of(OptionalLimit.OFF));
+        boolean probes = load.isPresent() || expectsProgress();
         scenario.clients()
                 .ifPresent(all ->
                         all.clients()
@@ -152,9 +150,23 @@ final class PhaseDriver {
                 !client.isOpenLoop()
                         && (never.contains(new Metastable().name())
                                 || never.contains(Judge.ANYTHING));
-        return needsBacklog || clients.maxSettleTime(false).isPositive()
-                ? WatchPolicy.ALWAYS
+        if (needsBacklog || clients.maxSettleTime(false).isPositive()) {
+            return WatchPolicy.ALWAYS;
+        }
+        // Without a trigger, sessions may outrun a worker that catches up when they stop.
+        boolean hasTrigger =
+                !scenario.faults().isEmpty()
+                        || !scenario.script().isEmpty()
+                        || scenario.system()
+                                .loadProfile(scenario.phases(), scenario.seed())
+                                .isPresent();
+        return !client.isOpenLoop() && hasTrigger && expectsProgress()
+                ? WatchPolicy.IF_DEFERRED_OR_BEHIND
                 : WatchPolicy.IF_DEFERRED;
+    }
+
+    private boolean expectsProgress() {
+        return !scenario.expect().progress().equals(Optional.of(OptionalLimit.OFF));
     }
 
     /// @param plan schedules the faults and actions, given the scenario with its actual warm-up

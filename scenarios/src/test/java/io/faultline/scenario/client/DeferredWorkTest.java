@@ -282,6 +282,62 @@ class DeferredWorkTest {
         assertEnds(run(worker, "concurrency: 4", pause, NEVER_METASTABLE), exitCode, words);
     }
 
+    /// Sessions, and a quiet phase in which any backlog goes before the final reads.
+    ///
+    /// @param workers one for each shard
+    private static Run runSessions(boolean hasFault, Worker... workers) {
+        var scenario =
+                InlineRuns.scenario(
+                        """
+                        programs:
+                          a: { main: %1$s, arguments: [%2$s] }
+                          b: { main: %1$s, arguments: [%3$s] }
+                        clients:
+                          users: { http: { hosts: [%4$s], timeout: 10s }, write: { post: /, body: $id }, list: { get: / }, rate: %5$s/s, concurrency: 4 }
+                        phases: { chaos: 12s, quiet: 25s, verify: 4s }
+                        faults: [%6$s]
+                        expect: { always: [at-most-once] }
+                        """,
+                        QueueService.class.getName(),
+                        workers[0],
+                        workers[workers.length - 1],
+                        workers.length == 1 ? "a" : "a, b",
+                        4 * workers.length,
+                        hasFault ? "{ at: 2s, for: 4s, pause: { nodes: [a, b] } }" : "");
+        return Run.of(scenario, "", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DEFERS_QUIETLY_AFTER_PAUSE, 2, set clients.settleWithin",
+        "CATCHES_UP_QUIETLY_AFTER_PAUSE, 0, HELD",
+        "DROPS_AFTER_PAUSE, 0, HELD"
+    })
+    void sessionsFindABacklogBehindStatus200WhenTheirLoadEnds(
+            Worker worker, int exitCode, String words) {
+        var run = runSessions(true, worker);
+
+        assertEnds(run, exitCode, words);
+        assertThat(run.result().measurements()).doesNotContainKey("visibility.latency");
+    }
+
+    @Tag("extended")
+    @Test
+    void sessionsFindTheBacklogOfOneShard() {
+        var run = runSessions(true, Worker.NONE, Worker.DEFERS_QUIETLY_AFTER_PAUSE);
+
+        assertEnds(run, 2, "the backlog of users keeps growing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 0"})
+    void sessionsListAHealthyShardOnceAndOnlyAfterAFault(boolean hasFault, int lists) {
+        var run = runSessions(hasFault, Worker.NONE, Worker.NONE);
+
+        assertEnds(run, 0, "HELD");
+        assertThat(run.result().clientHistory().requests().listings()).hasSize(lists);
+    }
+
     /// A few writes before the fault show no trend, or one by chance.
     @Tag("extended")
     @ParameterizedTest

@@ -69,6 +69,11 @@ final class QueueService {
         /// The request stores the id until a pause, and then a worker that is a little too slow.
         DEFERS_QUIETLY_AFTER_PAUSE,
 
+        /// Likewise, but the worker is a little faster than the load, and first waits for five
+        /// seconds.
+        CATCHES_UP_QUIETLY_AFTER_PAUSE,
+        /// The request stores the id, except that it drops every fourth after a pause.
+        DROPS_AFTER_PAUSE,
         /// After a pause, it works off a backlog, and then stores each job a little later than the
         /// one before.
         CREEPS_AFTER_PAUSE,
@@ -166,13 +171,18 @@ final class QueueService {
             resumedAt = now;
             busyUntil = worker == Worker.WAITS_AFTER_PAUSE ? now + 40_000 : busyUntil;
             busyUntil = worker == Worker.BARELY_CATCHES_UP ? now + 30_000 : busyUntil;
+            busyUntil = worker == Worker.CATCHES_UP_QUIETLY_AFTER_PAUSE ? now + 5000 : busyUntil;
         }
         lastRequest = now;
+        if (worker == Worker.DROPS_AFTER_PAUSE && wasPaused && jobs % 4 == 0) {
+            return 200;
+        }
         boolean isOverdue = busyUntil - now > 2000;
         boolean isOneOfFew = jobs % 15 == 0;
         long delay =
                 switch (worker) {
-                    case NONE -> 0;
+                    case NONE, DROPS_AFTER_PAUSE -> 0;
+                    case CATCHES_UP_QUIETLY_AFTER_PAUSE -> wasPaused ? enqueue(now, 200) : 0;
                     case STEADY -> enqueue(now, 220);
                     case TOO_SLOW -> enqueue(now, 600);
                     case TOO_SLOW_AFTER_PAUSE -> wasPaused ? enqueue(now, 600) : 100;
