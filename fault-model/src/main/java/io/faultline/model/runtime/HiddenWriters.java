@@ -3,6 +3,7 @@ package io.faultline.model.runtime;
 import io.faultline.model.effect.Change.Operation;
 import io.faultline.model.effect.Change.Subject;
 import io.faultline.model.runtime.StepCalls.Sent;
+import io.faultline.model.runtime.wire.ServedRequest;
 
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.TreeSet;
 final class HiddenWriters {
     /// The commands of Redis that run Lua and may write.
     private static final Set<String> SCRIPT_COMMANDS = Set.of("EVAL", "EVALSHA", "FCALL");
+
+    /// The commands of Redis that write any number of keys.
+    private static final Set<String> BULK_COMMANDS = Set.of("MSET", "MSETNX", "DEL", "UNLINK");
 
     private final RecordedCalls calls;
     private final StoredTargets stored;
@@ -71,8 +75,7 @@ final class HiddenWriters {
 
     private boolean runsWriterOf(Sent call, String target) {
         if (target.startsWith(StoredTargets.REDIS_PREFIX)) {
-            // A script can build the name of any key, and only its hash may be on the wire.
-            return call.texts().stream().anyMatch(HiddenWriters::isScript);
+            return call.texts().stream().anyMatch(HiddenWriters::mayWriteAnyKey);
         }
         if (routines.isEmpty()) {
             return !call.isRead() || mayCallFunction(call);
@@ -84,8 +87,12 @@ final class HiddenWriters {
         return call.texts().stream().anyMatch(it -> routines.get().mayChangeWrite(it, target));
     }
 
-    private static boolean isScript(String command) {
-        return SCRIPT_COMMANDS.contains(command.split(" ", 2)[0].toUpperCase(Locale.ROOT));
+    /// A script can build the name of any key, and only its hash may be on the wire. Of a long
+    /// command, only the first keys are kept.
+    private static boolean mayWriteAnyKey(String command) {
+        var name = command.split(" ", 2)[0].toUpperCase(Locale.ROOT);
+        return SCRIPT_COMMANDS.contains(name)
+                || BULK_COMMANDS.contains(name) && command.length() >= ServedRequest.MAX_TEXT_BYTES;
     }
 
     /// The name of a query keeps the parentheses of a function.

@@ -292,6 +292,20 @@ class UncomparedCallsTest {
     }
 
     @Test
+    void aTruncatedCommandMayWriteAnUnreadKeyInItsLostPart() {
+        command("MSET", "MSET" + " stock 1".repeat(64));
+        command("DEL", "DEL stock");
+        command("SET", "SET stock " + "1".repeat(512));
+        post("test", "api", "/buy");
+        endStep("Redis stock");
+
+        assertThat(uncompared()).isEmpty();
+        leftOut = Set.of("Redis limit:*");
+        unread = leftOut;
+        assertThat(uncompared()).containsExactlyInAnyOrder("MSET", "POST /buy");
+    }
+
+    @Test
     void aScriptMayWriteAKeyThatIsReadOnlyIfThatKeyChanges() {
         leftOut = Set.of("Redis fees");
         command("EVALSHA", "EVALSHA 6b1b 1 stock");

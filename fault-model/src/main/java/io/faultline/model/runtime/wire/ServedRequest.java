@@ -19,7 +19,7 @@ public record ServedRequest(
     static final ServedRequest SESSION = new ServedRequest(Syntax.SESSION, "", "");
 
     /// How many bytes of a request are kept.
-    static final int MAX_TEXT_BYTES = 512;
+    public static final int MAX_TEXT_BYTES = 512;
 
     /// The prefix that has a cost may include a list of columns.
     private static final int MAX_SQL_TEXT_LENGTH = 4096;
