@@ -1,7 +1,9 @@
 package io.faultline.scenario;
 
 import io.faultline.kernel.Outcome;
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.workload.Workload;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
@@ -42,6 +44,7 @@ import io.faultline.scenario.judge.ThresholdCheck;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -52,6 +55,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Measures and diagnoses a run as its scenario requires. [io.faultline.scenario.judge.RunChecks]
@@ -291,13 +295,39 @@ public record Judge(Scenario scenario) {
 
     /// What has to be known of a run to diagnose it.
     Circumstances circumstances(Trace trace, Outcome outcome) {
-        var bound = StabilisationBound.of(scenario).total();
-        var drain = StabilisationBound.of(scenario, () -> FaultBacklog.peak(trace, bound));
+        return circumstances(
+                trace, outcome.clock(), scenario.faults(), new SimTime(Long.MAX_VALUE));
+    }
+
+    /// The same as if the run had ended just before a time, and no fault had been planned from then
+    /// on.
+    private Circumstances circumstancesBefore(Trace trace, SimTime time) {
+        var begun = new BitSet();
+        for (var entry : trace.only(FaultInjected.class)) {
+            if (entry.time().isBefore(time)) {
+                begun.set(((FaultInjected) entry.what()).fault());
+            }
+        }
+        var faults =
+                IntStream.range(0, scenario.faults().size())
+                        .filter(begun::get)
+                        .mapToObj(scenario.faults()::get)
+                        .toList();
+        return circumstances(trace, time, faults, time);
+    }
+
+    private Circumstances circumstances(
+            Trace trace, SimTime end, List<PlannedFault> faults, SimTime before) {
+        var few = StabilisationBound.of(scenario, faults, () -> 0);
+        var bound = few.total();
+        var drain =
+                StabilisationBound.of(
+                        scenario, faults, () -> FaultBacklog.peak(trace, bound, before));
         return new Circumstances(
                 Rules.of(scenario.protocol()),
                 scenario.phases().parts(),
-                outcome.clock(),
-                HealedCore.of(trace, new Supervision(scenario).restartsNodes()),
+                end,
+                HealedCore.of(trace, new Supervision(scenario).restartsNodes(), before),
                 bound,
                 drain.total(),
                 drain.usual(),
@@ -305,7 +335,9 @@ public record Judge(Scenario scenario) {
                 drain.toString(),
                 offered(),
                 new Supervision(scenario).reactsToFailures(),
-                new Supervision(scenario).timeWithoutController(bound));
+                new Supervision(scenario).timeWithoutController(bound),
+                few.usual(),
+                this::circumstancesBefore);
     }
 
     /// What is wrong with a run. An outage is wrong only if there are clients to suffer from it, or

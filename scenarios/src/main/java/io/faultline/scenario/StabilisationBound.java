@@ -89,7 +89,10 @@ public record StabilisationBound(List<Term> terms) {
                         scenario.faults());
         var known = last;
         if (!causes.equals(known.causes)) {
-            known = new Known(causes, sum(scenario, atOnce(scenario.topology(), 0)));
+            known =
+                    new Known(
+                            causes,
+                            sum(scenario, scenario.faults(), atOnce(scenario.topology(), 0)));
             last = known;
         }
         return known.bound;
@@ -97,15 +100,20 @@ public record StabilisationBound(List<Term> terms) {
 
     /// The bound of a run of a scenario.
     ///
+    /// @param faults those of the scenario that count
     /// @param backlog the most shards that its faults put out of service at once
-    public static StabilisationBound of(Scenario scenario, IntSupplier backlog) {
+    public static StabilisationBound of(
+            Scenario scenario, List<PlannedFault> faults, IntSupplier backlog) {
         var topology = scenario.topology();
         int least = atOnce(topology, 0);
         int atOnce = least < LEAST_BACKLOG ? least : atOnce(topology, backlog.getAsInt());
-        return atOnce == least ? of(scenario) : sum(scenario, atOnce);
+        return atOnce == least && faults.equals(scenario.faults())
+                ? of(scenario)
+                : sum(scenario, faults, atOnce);
     }
 
-    private static StabilisationBound sum(Scenario scenario, int atOnce) {
+    private static StabilisationBound sum(
+            Scenario scenario, List<PlannedFault> faults, int atOnce) {
         var terms = new ArrayList<Term>();
         var protocol = scenario.protocol();
         var vacancy = protocol.leadership().maxLeaderlessTime();
@@ -122,9 +130,9 @@ public record StabilisationBound(List<Term> terms) {
             terms.add(new Term("loss", loss));
         }
         addLeftBehind(terms, "backoff", backedOff(scenario));
-        addLeftBehind(terms, "resend", resend(scenario));
-        addLeftBehind(terms, "late messages", late(scenario));
-        addLeftBehind(terms, "clocks", clocks(scenario, terms));
+        addLeftBehind(terms, "resend", resend(scenario, faults));
+        addLeftBehind(terms, "late messages", late(faults));
+        addLeftBehind(terms, "clocks", clocks(faults, terms));
         addLeftBehind(terms, "circuit breakers", breakers(scenario));
         return new StabilisationBound(List.copyOf(terms));
     }
@@ -151,10 +159,10 @@ public record StabilisationBound(List<Term> terms) {
     }
 
     /// How long a message may still wait to be sent again which faults lost until their end.
-    private static Duration resend(Scenario scenario) {
+    private static Duration resend(Scenario scenario, List<PlannedFault> faults) {
         var network = scenario.topology().network();
         var losing =
-                scenario.faults().stream()
+                faults.stream()
                         .filter(planned -> planned.fault().aftermath().losesReliable())
                         .toList();
         if (losing.isEmpty()) {
@@ -189,17 +197,17 @@ public record StabilisationBound(List<Term> terms) {
     }
 
     /// How late messages may be that faults delayed; several may delay the same one.
-    private static Duration late(Scenario scenario) {
-        return scenario.faults().stream()
+    private static Duration late(List<PlannedFault> faults) {
+        return faults.stream()
                 .map(planned -> high(planned.fault().aftermath().late()))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
     /// How much longer everything takes by clocks that were set, or are too slow.
-    private static Duration clocks(Scenario scenario, List<Term> terms) {
+    private static Duration clocks(List<PlannedFault> faults, List<Term> terms) {
         var steps = Duration.ZERO;
         double rate = 0;
-        for (var planned : scenario.faults()) {
+        for (var planned : faults) {
             steps = steps.plus(planned.fault().aftermath().clockStep());
             rate += planned.fault().aftermath().clockRate();
         }

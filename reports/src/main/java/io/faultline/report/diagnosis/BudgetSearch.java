@@ -1,5 +1,6 @@
 package io.faultline.report.diagnosis;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
@@ -128,21 +129,35 @@ record BudgetSearch(Trace trace, Circumstances circumstances, Supplier<RecoveryL
     }
 
     /// The longest pause within one effort. Endless retries may back off beyond the bound.
-    private Duration longestPause() {
-        return retriesForever()
-                ? trace.all(RetryScheduled.class)
-                        .map(RetryScheduled::backoff)
-                        .max(Comparator.naturalOrder())
-                        .orElse(Duration.ZERO)
-                        .plus(bound())
-                : bound();
+    private Duration longestPause(Stretch stretch) {
+        var longest = Duration.ZERO;
+        if (retriesForever()) {
+            for (var entry : trace.only(RetryScheduled.class)) {
+                var backoff = ((RetryScheduled) entry.what()).backoff();
+                if (!entry.time().isAfter(stretch.end()) && backoff.compareTo(longest) > 0) {
+                    longest = backoff;
+                }
+            }
+        }
+        return longest.plus(bound());
+    }
+
+    /// What would be proven had the run ended when the next fault began. A fault within the bound
+    /// leaves nothing proven.
+    Optional<Finding> findBeforeNextFault(Stretch stretch) {
+        if (stretch.last()
+                || stretch.afterLastStable(bound()) == stretch.moments().size()
+                || stretch.end().since(stretch.from()).compareTo(bound()) < 0) {
+            return Optional.empty();
+        }
+        return find(stretch.asLast()).filter(Finding::isCertain);
     }
 
     /// The longest time in which it was never better for good, if much was done in it.
     Optional<Finding> find(Stretch stretch) {
         int[] worst = worst(stretch);
         var efforts = new ArrayList<Finding>();
-        var longestPause = longestPause();
+        var longestPause = longestPause(stretch);
         int begin = 0;
         for (int i = 1; i <= worst.length; i++) {
             if (i == worst.length || worst[i] != worst[begin]) {
@@ -166,6 +181,7 @@ record BudgetSearch(Trace trace, Circumstances circumstances, Supplier<RecoveryL
     private boolean recoveriesStillCauseFailures(Stretch stretch) {
         for (var entry : trace.only(StatusChanged.class)) {
             if (((StatusChanged) entry.what()).to() == PartitionStatus.FAILED
+                    && !entry.time().isAfter(stretch.end())
                     && stretch.end().since(entry.time()).compareTo(bound()) <= 0
                     && load.get().caused(entry)) {
                 return true;
@@ -238,7 +254,7 @@ record BudgetSearch(Trace trace, Circumstances circumstances, Supplier<RecoveryL
                         Math.max(CLEAN_RECOVERY, 3 * each)
                                 * shardsWithBudget(failures, moments.get(last).entry()));
         boolean isMuch = activities >= enough;
-        long timeouts = isUnwell && retriesForever() ? timeoutsSince(before.entry()) : 0;
+        long timeouts = isUnwell && retriesForever() ? timeouts(before.entry(), stretch.end()) : 0;
         long unwell = moments.getLast().open();
         boolean isEndless =
                 isUnwell
@@ -279,11 +295,12 @@ record BudgetSearch(Trace trace, Circumstances circumstances, Supplier<RecoveryL
                                 List.copyOf(circumstances.ailing()))));
     }
 
-    private long timeoutsSince(int entry) {
+    private long timeouts(int since, SimTime until) {
         long timeouts = 0;
         for (var at : trace.only(AttemptTimedOut.class)) {
             var partition = ((AttemptTimedOut) at.what()).partition();
-            timeouts += at.index() > entry && !circumstances.ailing().contains(partition) ? 1 : 0;
+            boolean isWithin = at.index() > since && !at.time().isAfter(until);
+            timeouts += isWithin && !circumstances.ailing().contains(partition) ? 1 : 0;
         }
         return timeouts;
     }

@@ -1,6 +1,7 @@
 package io.faultline.report.diagnosis;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.report.Phases;
 import io.faultline.report.invariant.Rules;
@@ -9,6 +10,7 @@ import io.faultline.report.verdict.HealedCore;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /// What a diagnosis needs to know of a run besides its trace.
 ///
@@ -27,6 +29,8 @@ import java.util.Set;
 /// @param noticed whether anything in the system would notice that a partition is down
 /// @param withoutController how long the parts that need no controller may take to restore a shard;
 ///   zero if there are none
+/// @param least how much of B is left without what faults leave behind; no bound is shorter
+/// @param earlier the circumstances of the run until a time, which no later fault changes
 public record Circumstances(
         Rules rules,
         Phases phases,
@@ -39,7 +43,9 @@ public record Circumstances(
         String sum,
         OfferedLoad offered,
         boolean noticed,
-        Duration withoutController) {
+        Duration withoutController,
+        Duration least,
+        BiFunction<Trace, SimTime, Circumstances> earlier) {
 
     /// Of whom nothing is expected, since a fault that never ended kept them out.
     Set<PartitionId> ailing() {

@@ -1,5 +1,6 @@
 package io.faultline.report.diagnosis;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.observation.Observed.PartitionDown;
@@ -22,16 +23,17 @@ public final class FaultBacklog {
     /// The most shards that were down or declared failed at once.
     ///
     /// @param bound for how long after the last fault a failure can be due to it
-    public static int peak(Trace run, Duration bound) {
+    /// @param before from when on nothing counts
+    public static int peak(Trace run, Duration bound, SimTime before) {
         var trace = NegligibleFaults.hiddenIn(Authority.inCharge(run));
-        var until = LastFault.of(trace).at().plus(bound);
+        var until = LastFault.before(before, trace).at().plus(bound);
         var load = new RecoveryLoad(trace, bound);
         var down = new BitSet();
         var failed = new BitSet();
         var hit = new HashSet<Integer>(); // counted, never iterated
         int peak = 0;
         for (var entry : trace.only(PartitionDown.class, PartitionUp.class, StatusChanged.class)) {
-            if (entry.time().isAfter(until)) {
+            if (entry.time().isAfter(until) || !entry.time().isBefore(before)) {
                 break;
             }
             int rank;

@@ -20,19 +20,23 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Progress was undone again and again: one partition that was believed to be healthy became
 /// suspected or failed at least three times within the bound. A loss does not count if a fault took
 /// the shard down, or had done so within the bound. A node that a fault takes out again and again
 /// does not flap; one that is up and cannot make itself heard, or that keeps stopping by itself,
-/// does. After the last fault every loss counts.
+/// does. After the last fault every loss counts, and so it does after an earlier one if the shard
+/// had flapped by the time of the next.
 @Definition(
         "a shard alternates between healthy and failed\n"
             + "a shard leaves the healthy status at least three times within B. Before T, it does"
-            + " not count if a fault had taken the shard down")
+            + " not count if a fault had taken the shard down, unless that fault is over and the"
+            + " third loss precedes the next")
 public record Flapping() implements Diagnosis {
 
-    private static final int TIMES = 3;
+    static final int TIMES = 3;
 
     @Override
     public Severity harm(String subtype) {
@@ -105,6 +109,7 @@ public record Flapping() implements Diagnosis {
         // explains a loss.
         var excused = new HashMap<PartitionId, SimTime>(); // never iterated
         var losses = new TreeMap<PartitionId, List<Trace.Entry>>();
+        var explained = new TreeMap<PartitionId, List<Trace.Entry>>();
         course.on(PartitionDown.class)
                 .then((at, lost) -> {
                     if (!selfStops.contains(at.time())) {
@@ -127,14 +132,22 @@ public record Flapping() implements Diagnosis {
                                 isPlayed
                                         || excused.containsKey(partition)
                                                 && !entry.time().isAfter(excused.get(partition));
-                        if (isLate || !isExcused) {
-                            losses.computeIfAbsent(partition, _ -> new ArrayList<>()).add(entry);
-                        }
+                        (isLate || !isExcused ? losses : explained)
+                                .computeIfAbsent(partition, _ -> new ArrayList<>())
+                                .add(entry);
                     } else if (change.to() == PartitionStatus.HEALTHY && !truth.isOut(partition)) {
                         excused.remove(partition);
                     }
                 });
         course.read();
+        explained.forEach((partition, entries) ->
+                losses.put(
+                        partition,
+                        withEarlierFlaps(
+                                history,
+                                partition,
+                                losses.getOrDefault(partition, List.of()),
+                                entries)));
         var findings = new ArrayList<Finding>();
         losses.forEach((partition, entries) ->
                 runs(entries, circumstances.bound()).stream()
@@ -142,6 +155,47 @@ public record Flapping() implements Diagnosis {
                         .forEach(findings::add));
         findings.sort(Comparator.comparing(Finding::from));
         return findings;
+    }
+
+    /// The losses that count, with those that would have made the shard flap had the run ended
+    /// before a later fault.
+    ///
+    /// @param explained the losses of a shard that a fault had taken down
+    private static List<Trace.Entry> withEarlierFlaps(
+            History history,
+            PartitionId partition,
+            List<Trace.Entry> counted,
+            List<Trace.Entry> explained) {
+        if (counted.size() + explained.size() < TIMES) {
+            return counted;
+        }
+        var all = new TreeSet<>(Comparator.comparingInt(Trace.Entry::index));
+        all.addAll(counted);
+        for (var calm : history.interruptedCalms()) {
+            var late =
+                    explained.stream()
+                            .filter(it ->
+                                    it.time().isAfter(calm.since().at())
+                                            && it.time().isBefore(calm.until()))
+                            .toList();
+            if (late.isEmpty()) {
+                continue;
+            }
+            var soFar =
+                    Stream.concat(
+                                    counted.stream().filter(it -> it.time().isBefore(calm.until())),
+                                    late.stream())
+                            .sorted(all.comparator())
+                            .toList();
+            if (runs(soFar, history.circumstances().bound()).isEmpty()) {
+                continue;
+            }
+            var then = history.circumstancesBefore(calm.until());
+            if (!then.ailing().contains(partition)) {
+                runs(soFar, then.bound()).forEach(all::addAll);
+            }
+        }
+        return List.copyOf(all);
     }
 
     /// The longest runs in which any three in a row lie within the bound.

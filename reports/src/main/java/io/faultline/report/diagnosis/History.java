@@ -12,10 +12,14 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Watched;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +35,8 @@ public final class History {
     private Disturbances disturbances;
     private LastFault lastFault;
     private List<Calm> interruptedCalms;
+    private NavigableMap<SimTime, Boolean> health;
+    private final Map<SimTime, Circumstances> earlier = new HashMap<>(); // never iterated
     private List<Stretch> stretches;
     private List<Stretch> earlierStretches;
     private ImpactReader impact;
@@ -138,6 +144,28 @@ public final class History {
     /// What is known of it besides its trace.
     public Circumstances circumstances() {
         return circumstances;
+    }
+
+    /// The circumstances just before a fault began, which has no part in them: it neither raises
+    /// the bounds nor excuses a shard.
+    Circumstances circumstancesBefore(SimTime time) {
+        return earlier.computeIfAbsent(time, _ -> circumstances.earlier().apply(trace, time));
+    }
+
+    /// Those by which a period between faults is judged. Where all shards were soon healthy for
+    /// good, no bound and no excuse makes a difference, so those of the run will do.
+    Circumstances circumstancesIn(Calm calm) {
+        var due = calm.since().at().plus(circumstances.least());
+        if (calm.until().isBefore(due)) {
+            return circumstances;
+        }
+        if (health == null) {
+            health = new TreeMap<>(Map.of(SimTime.ZERO, true));
+            ShardHealthTracker.replay(significant(), _ -> true, health::put);
+        }
+        return health.subMap(health.floorKey(due), calm.until()).containsValue(false)
+                ? circumstancesBefore(calm.until())
+                : circumstances;
     }
 
     /// When partitions served no client.
@@ -303,9 +331,18 @@ public final class History {
     /// came before it.
     List<Stretch> allStretches() {
         if (earlierStretches == null) {
-            earlierStretches =
-                    Stretch.in(
-                            disturbances().calmsBefore(lastFault()), significant(), circumstances);
+            var healthy = new ArrayList<Calm>();
+            earlierStretches = new ArrayList<>();
+            for (var calm : disturbances().calmsBefore(lastFault())) {
+                var then = circumstancesIn(calm);
+                if (then == circumstances) {
+                    healthy.add(calm);
+                } else {
+                    earlierStretches.addAll(Stretch.in(List.of(calm), significant(), then));
+                }
+            }
+            earlierStretches.addAll(Stretch.in(healthy, significant(), circumstances));
+            earlierStretches.sort(Comparator.comparing(Stretch::from));
         }
         return Stream.concat(earlierStretches.stream(), stretches().stream()).toList();
     }

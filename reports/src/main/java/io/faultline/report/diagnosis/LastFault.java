@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -70,6 +71,18 @@ public record LastFault(SimTime at, int entry) {
     public static LastFault of(Trace run) {
         var trace = NegligibleFaults.hiddenIn(run);
         return at(trace, endsByBegin(trace).values().stream().reduce(NO_ENTRY, Math::max));
+    }
+
+    /// The same of the faults that began before a time.
+    ///
+    /// @param trace without negligible faults
+    static LastFault before(SimTime time, Trace trace) {
+        return at(
+                trace,
+                endsByBegin(trace).entrySet().stream()
+                        .filter(it -> trace.get(it.getKey()).time().isBefore(time))
+                        .map(Map.Entry::getValue)
+                        .reduce(NO_ENTRY, Math::max));
     }
 
     /// The periods that a new fault ends, each from what was the last fault until then. A diagnosis

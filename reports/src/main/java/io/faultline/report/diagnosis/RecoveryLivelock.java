@@ -42,12 +42,13 @@ import java.util.Optional;
             + " spanning more than B, or max(10, max(8, 3 · attempts) · failed shards) attempts,"
             + " phases and restarts occur over at least W without lasting improvement; shards that"
             + " a recovery overloaded, or that are still failed, do not raise this limit. If"
-            + " `attempts` is `unlimited` or at least 1000: the run ends unhealthy after 10"
-            + " timeouts or 100 attempts per failed shard. For programs, `spinning`: from T until"
-            + " the end of the run, a program restarts three times without progress, a step fails"
-            + " five times with a new warning, or hosts take a role five times while no write"
-            + " succeeds. Entities also have it if the same hosts keep being declared failed or"
-            + " recovered, or `parked`, if hosts that are up stay declared failed")
+            + " `attempts` is `unlimited` or at least 1000: the run ends unhealthy, or the next"
+            + " fault begins after at least B, after 10 timeouts or 100 attempts per failed shard."
+            + " For programs, `spinning`: from T until the end of the run, a program restarts three"
+            + " times without progress, a step fails five times with a new warning, or hosts take a"
+            + " role five times while no write succeeds. Entities also have it if the same hosts"
+            + " keep being declared failed or recovered, or `parked`, if hosts that are up stay"
+            + " declared failed")
 public record RecoveryLivelock() implements Diagnosis {
 
     static final String NAME = "recovery-livelock";
@@ -101,16 +102,17 @@ public record RecoveryLivelock() implements Diagnosis {
     @Override
     public List<Finding> find(History history) {
         var trace = history.significant();
-        var circumstances = history.circumstances();
-
         var findings = new ArrayList<Finding>();
         for (var stretch : history.allStretches()) {
+            var circumstances = stretch.circumstances();
+            var budget = new BudgetSearch(trace, circumstances, history::recoveryLoad);
             new Parking(trace, circumstances).find(stretch, findings);
             history.lastFaultBefore(stretch)
-                    .flatMap(it -> new LassoSearch(trace, circumstances, it).find(stretch))
-                    .or(() ->
-                            new BudgetSearch(trace, circumstances, history::recoveryLoad)
-                                    .find(stretch))
+                    .flatMap(it ->
+                            new LassoSearch(trace, circumstances, it)
+                                    .find(stretch)
+                                    .or(() -> budget.findBeforeNextFault(stretch)))
+                    .or(() -> budget.find(stretch))
                     .ifPresent(findings::add);
         }
         findings.sort(Comparator.comparing(Finding::from));

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The system became well again and stayed so, but it took longer than the bound without what
 /// faults leave behind, and less than twice the bound: too late, and neither livelock nor flapping,
@@ -60,9 +61,14 @@ public record Slow() implements Diagnosis {
         if (limit.isAfter(calm.until())) {
             return false;
         }
-        var health = Health.before(limit, history.significant(), ailingBefore(limit, history));
+        var health = Health.before(limit, history.significant(), ailingIn(calm, history));
         return !health.isHealthy
                 && !health.since.isAfter(healed.plus(history.circumstances().usual()));
+    }
+
+    private static Set<PartitionId> ailingIn(Calm calm, History history) {
+        boolean isLast = calm.since().equals(history.lastFault());
+        return (isLast ? history.circumstances() : history.circumstancesIn(calm)).ailing();
     }
 
     /// From when on all was healthy.
@@ -152,39 +158,31 @@ public record Slow() implements Diagnosis {
         var healed = history.lastFault().at();
         reachedAt(history.significant(), circumstances.ailing())
                 .filter(well ->
-                        isSlow(history, new Calm(history.lastFault(), circumstances.end()), well))
-                .ifPresent(well ->
-                        findings.add(
-                                finding(history, healed, well, circumstances.ailing(), false)));
+                        isSlow(
+                                history,
+                                circumstances,
+                                new Calm(history.lastFault(), circumstances.end()),
+                                well))
+                .ifPresent(
+                        well -> findings.add(finding(history, circumstances, healed, well, false)));
         return findings;
     }
 
     private Optional<Finding> beforeNextFault(History history, Calm calm) {
         var healed = calm.since().at();
-        var limit = healed.plus(history.circumstances().usual());
+        var then = history.circumstancesIn(calm);
+        var limit = healed.plus(then.usual());
         if (!calm.until().isAfter(limit)) {
             return Optional.empty();
         }
-        var ailing = ailingBefore(calm.until(), history);
-        var health = Health.before(calm.until(), history.significant(), ailing);
+        var health = Health.before(calm.until(), history.significant(), then.ailing());
         var to = health.isHealthy ? health.since : calm.until();
-        if (!isSlow(history, calm, to)
+        if (!isSlow(history, then, calm, to)
                 || !health.isHealthy
                         && (health.since.isAfter(limit) || !recoversAfter(to, history))) {
             return Optional.empty();
         }
-        return Optional.of(finding(history, healed, to, ailing, !health.isHealthy));
-    }
-
-    /// A shard that only a later fault keeps out had to recover from the earlier ones.
-    private static List<PartitionId> ailingBefore(SimTime time, History history) {
-        var keptOut = history.circumstances().core().keptOut();
-        var faults =
-                history.disturbances().during(SimTime.ZERO, time).stream()
-                        .filter(it -> it.begin.time().isBefore(time))
-                        .map(it -> it.fault.fault())
-                        .toList();
-        return keptOut.keySet().stream().filter(it -> faults.contains(keptOut.get(it))).toList();
+        return Optional.of(finding(history, then, healed, to, !health.isHealthy));
     }
 
     /// Shards that stay unhealthy, or wait for an operator, are not just slow.
@@ -209,9 +207,9 @@ public record Slow() implements Diagnosis {
     }
 
     /// @param to until when shards were unhealthy
-    private static boolean isSlow(History history, Calm calm, SimTime to) {
+    private static boolean isSlow(History history, Circumstances then, Calm calm, SimTime to) {
         var healed = calm.since().at();
-        return to.isAfter(healed.plus(history.circumstances().usual()))
+        return to.isAfter(healed.plus(then.usual()))
                 && to.isBefore(healed.plus(history.circumstances().window()))
                 && !goesOn(history, calm.until());
     }
@@ -223,17 +221,23 @@ public record Slow() implements Diagnosis {
         var livelocks = new RecoveryLivelock().find(history).stream();
         var flaps = new Flapping().find(history).stream();
         return livelocks.anyMatch(livelock -> livelock.to().equals(time))
-                || flaps.anyMatch(
-                        flap -> flap.from().isBefore(time) && flap.to().plus(bound).isAfter(time));
+                || flaps.anyMatch(flap ->
+                        hasShown(flap, time, history) && flap.to().plus(bound).isAfter(time));
+    }
+
+    /// Losses that only a later fault adds do not turn an earlier one into flapping.
+    private static boolean hasShown(Finding flap, SimTime time, History history) {
+        int third = ((Flapping.Losses) flap.certificate()).losses().get(Flapping.TIMES - 1);
+        return !history.significant().get(third).time().isAfter(time);
     }
 
     private Finding finding(
             History history,
+            Circumstances circumstances,
             SimTime healed,
             SimTime to,
-            Collection<PartitionId> ailing,
             boolean isInterrupted) {
-        var circumstances = history.circumstances();
+        var ailing = circumstances.ailing();
         int entry = 0;
         while (history.significant().get(entry).time().isBefore(to)) {
             entry++;

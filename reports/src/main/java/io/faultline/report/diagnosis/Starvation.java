@@ -8,6 +8,7 @@ import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.observation.Observed.AttemptFinished;
 import io.faultline.model.observation.Observed.Escalated;
 import io.faultline.model.observation.Observed.EscalationCause;
+import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.QuorumBack;
 import io.faultline.model.observation.Observed.QuorumGone;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /// Recovery got on, but one partition did not: with no fault on it, and with a majority up in
 /// truth, it had failed and no attempt to recover it entered a phase, while for at least twice the
@@ -96,23 +96,22 @@ public record Starvation() implements Diagnosis {
 
     @Override
     public List<Finding> find(History history) {
-        return new Search(history.significant(), history.circumstances(), history::disturbances)
-                .find();
+        return new Search(history).find();
     }
 
     private static final class Search {
         private final Trace trace;
         private final Circumstances circumstances;
-        private final Supplier<Disturbances> faults;
+        private final History history;
         private final TreeMap<PartitionId, Wait> waits = new TreeMap<>();
         private final List<Finding> findings = new ArrayList<>();
         private final List<Integer> successes = new ArrayList<>();
         private boolean majority = true;
 
-        Search(Trace trace, Circumstances circumstances, Supplier<Disturbances> faults) {
-            this.trace = trace;
-            this.circumstances = circumstances;
-            this.faults = faults;
+        Search(History history) {
+            this.history = history;
+            trace = history.significant();
+            circumstances = history.circumstances();
         }
 
         List<Finding> find() {
@@ -158,7 +157,7 @@ public record Starvation() implements Diagnosis {
         }
 
         private void waits(PartitionId partition, Trace.Entry entry) {
-            if (majority && !circumstances.ailing().contains(partition)) {
+            if (majority) {
                 waits.put(partition, new Wait(entry.index(), entry.time(), successes.size()));
             }
         }
@@ -171,29 +170,24 @@ public record Starvation() implements Diagnosis {
             var others = successes.subList(wait.successesBefore, successes.size());
             boolean atEnd = until == trace.size();
             var to = atEnd ? circumstances.end() : trace.get(until).time();
-            if (to.since(wait.from).compareTo(circumstances.drain()) < 0) {
+            if (to.since(wait.from).compareTo(circumstances.least()) < 0) {
                 return;
             }
-            // A later fault on the shard does not excuse a wait that was too long already.
-            var lastPassed =
-                    others.reversed().stream()
-                            .map(it -> trace.get(it).time())
-                            .filter(it ->
-                                    !it.isBefore(
-                                            unexcusedSince(partition, wait, it)
-                                                    .plus(circumstances.window())))
-                            .findFirst()
-                            .orElse(trace.get(others.getLast()).time());
-            var from = unexcusedSince(partition, wait, lastPassed);
-            var passed = lastPassed.since(from);
-            boolean isLong = passed.compareTo(circumstances.window()) >= 0;
-            boolean isSuspect = atEnd && passed.compareTo(circumstances.drain()) >= 0;
-            if (isLong || isSuspect) {
+            var passes = others.reversed().stream().map(it -> trace.get(it).time()).toList();
+            var proven =
+                    starvedSince(partition, wait, passes, circumstances)
+                            .or(() -> starvedBeforeAFault(partition, wait, passes));
+            var from = proven.orElseGet(() -> unexcusedSince(partition, wait, passes.getFirst()));
+            boolean isSuspect =
+                    atEnd
+                            && !circumstances.ailing().contains(partition)
+                            && passes.getFirst().since(from).compareTo(circumstances.drain()) >= 0;
+            if (proven.isPresent() || isSuspect) {
                 findings.add(
                         new Finding(
                                 "starvation",
                                 "",
-                                isLong ? Certainty.FOUND : Certainty.SUSPECTED,
+                                proven.isPresent() ? Certainty.FOUND : Certainty.SUSPECTED,
                                 from,
                                 to,
                                 wait.since,
@@ -202,8 +196,52 @@ public record Starvation() implements Diagnosis {
             }
         }
 
+        /// A later fault on the shard does not excuse a wait that was too long already.
+        ///
+        /// @param passes when other shards were recovered, the latest first
+        private Optional<SimTime> starvedSince(
+                PartitionId partition, Wait wait, List<SimTime> passes, Circumstances then) {
+            if (then.ailing().contains(partition)) {
+                return Optional.empty();
+            }
+            for (var pass : passes) {
+                if (pass.isBefore(wait.from.plus(then.window()))) {
+                    break;
+                }
+                var from = unexcusedSince(partition, wait, pass);
+                if (!pass.isBefore(from.plus(then.window()))) {
+                    return Optional.of(from);
+                }
+            }
+            return Optional.empty();
+        }
+
+        /// Nor does a later fault that raises the bound, or keeps the shard out for good.
+        private Optional<SimTime> starvedBeforeAFault(
+                PartitionId partition, Wait wait, List<SimTime> passes) {
+            var earliest = wait.from.plus(circumstances.least().multipliedBy(2));
+            int judged = 0;
+            for (var fault : trace.only(FaultInjected.class)) {
+                var time = fault.time();
+                var before =
+                        passes.stream()
+                                .filter(it -> it.isBefore(time) && !it.isBefore(earliest))
+                                .toList();
+                if (before.size() > judged) {
+                    judged = before.size();
+                    var from =
+                            starvedSince(
+                                    partition, wait, before, history.circumstancesBefore(time));
+                    if (from.isPresent()) {
+                        return from;
+                    }
+                }
+            }
+            return Optional.empty();
+        }
+
         private SimTime unexcusedSince(PartitionId partition, Wait wait, SimTime time) {
-            var excused = faults.get().lastOn(partition, time);
+            var excused = history.disturbances().lastOn(partition, time);
             return wait.from.isBefore(excused) ? excused : wait.from;
         }
 

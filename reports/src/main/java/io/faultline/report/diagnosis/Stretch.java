@@ -17,7 +17,8 @@ import java.util.function.Consumer;
 ///   it began
 /// @param end when it ended
 /// @param last whether it ended because the run did
-record Stretch(List<Moment> moments, SimTime end, boolean last) {
+/// @param circumstances by which it is judged
+record Stretch(List<Moment> moments, SimTime end, boolean last, Circumstances circumstances) {
 
     /// An instant at which something changed, when it was over.
     ///
@@ -79,7 +80,7 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
                 circumstances.ailing(),
                 (course, last) -> {
                     if (!course.isProgressPossible()) {
-                        close(stretches, moments, last.time(), false);
+                        close(stretches, moments, last.time(), false, circumstances);
                         return;
                     }
                     if (!last.time().isAfter(lastFault.at())) {
@@ -87,7 +88,7 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
                     }
                     moments.add(Moment.of(course, last).notBefore(lastFault));
                 });
-        close(stretches, moments, circumstances.end(), true);
+        close(stretches, moments, circumstances.end(), true, circumstances);
         return stretches;
     }
 
@@ -105,7 +106,7 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
         Consumer<SimTime> closeUntil =
                 time -> {
                     while (!left.isEmpty() && !left.getFirst().until().isAfter(time)) {
-                        close(stretches, moments, left.removeFirst().until(), false);
+                        close(stretches, moments, left.removeFirst().until(), false, circumstances);
                         if (!left.isEmpty()) {
                             current.forEach(
                                     it -> moments.add(it.notBefore(left.getFirst().since())));
@@ -119,7 +120,7 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
                     closeUntil.accept(last.time());
                     current.clear();
                     if (!course.isProgressPossible()) {
-                        close(stretches, moments, last.time(), false);
+                        close(stretches, moments, last.time(), false, circumstances);
                     } else if (!left.isEmpty()) {
                         var since = left.getFirst().since();
                         if (!last.time().isAfter(since.at())) {
@@ -134,11 +135,20 @@ record Stretch(List<Moment> moments, SimTime end, boolean last) {
     }
 
     private static void close(
-            List<Stretch> stretches, List<Moment> moments, SimTime end, boolean last) {
+            List<Stretch> stretches,
+            List<Moment> moments,
+            SimTime end,
+            boolean last,
+            Circumstances circumstances) {
         if (!moments.isEmpty() && end.isAfter(moments.getFirst().time())) {
-            stretches.add(new Stretch(List.copyOf(moments), end, last));
+            stretches.add(new Stretch(List.copyOf(moments), end, last, circumstances));
         }
         moments.clear();
+    }
+
+    /// The same, had the run ended with it.
+    Stretch asLast() {
+        return new Stretch(moments, end, true, circumstances);
     }
 
     /// When it began.

@@ -1,5 +1,6 @@
 package io.faultline.report.verdict;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
@@ -61,6 +62,11 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
     ///
     /// @param isStarted whether there is anything in the system that starts a node which is down
     public static HealedCore of(Trace trace, boolean isStarted) {
+        return of(trace, isStarted, new SimTime(Long.MAX_VALUE));
+    }
+
+    /// What would be left if the run had ended just before a time.
+    public static HealedCore of(Trace trace, boolean isStarted, SimTime until) {
         var places = new HashMap<PartitionId, NodeId>(); // never iterated
         var wiped = new HashMap<NodeId, Trace.Entry>(); // never iterated
         var down = new TreeMap<PartitionId, Trace.Entry>();
@@ -97,7 +103,7 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
                         failed.remove(it.partition());
                     }
                 });
-        course.read();
+        course.readBefore(until);
         var keptOut = new TreeMap<PartitionId, Integer>();
         down.forEach((partition, entry) -> {
             var wipe = wiped.get(places.get(partition));

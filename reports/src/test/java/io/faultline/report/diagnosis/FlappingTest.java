@@ -107,6 +107,30 @@ class FlappingTest {
         assertThat(found(story.at(500, new FaultHealed(0, "flapping")))).isEmpty();
     }
 
+    /// A crash for good; the shard is taken for healthy again and again although it stays down.
+    private static Story staysDown(double... losses) {
+        var crash = new FaultInjected(0, "crash", "", List.of(p(1)));
+        return toggles(
+                Story.of(3).at(50, crash, new PartitionDown(p(1), DownCause.CRASHED)), 1, losses);
+    }
+
+    @Test
+    void aLaterFaultHidesNoFlapping() {
+        assertThat(found(staysDown(100, 200, 300).suffers(400, "message-loss")))
+                .isEqualTo(found(staysDown(100, 200, 300)))
+                .hasSize(1);
+        assertThat(found(staysDown(100, 200, 300).isolates(400, 1))).hasSize(1);
+    }
+
+    @Test
+    void lossesOfAShardThatIsDownDoNotAddUpAcrossFaults() {
+        assertThat(
+                        found(
+                                toggles(staysDown(100, 200).suffers(300, "message-loss"), 1, 400)
+                                        .suffers(500, "message-loss")))
+                .isEmpty();
+    }
+
     @Test
     void aForgedCertificateIsRefused() {
         var story = toggles(Story.of(3), 1, 100, 600, 1100, 1500);

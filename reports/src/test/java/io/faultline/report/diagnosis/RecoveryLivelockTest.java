@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.observation.Observed.ActionTaken;
+import io.faultline.model.observation.Observed.AttemptTimedOut;
 import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.model.observation.Observed.Escalated;
 import io.faultline.model.observation.Observed.EscalationCause;
@@ -329,6 +330,56 @@ class RecoveryLivelockTest {
                 .contains("a cycle of 3 states repeats: 4 iterations until the next fault");
         assertThat(labels(failingAt(IntStream.of(1000, 1400, 1800, 2200)).at(4_000, loss)))
                 .doesNotContain("recovery-livelock{spinning}");
+    }
+
+    @Test
+    void shardsThatAreLaterCutOffForGoodHadToRecoverWithinTheBound() {
+        assertThat(only(putOff().isolates(2_000, 0).isolates(2_000, 1)).to())
+                .isEqualTo(time(2_000));
+        assertThat(labels(putOff().isolates(1_100, 0).isolates(1_100, 1))).isEmpty();
+        assertThat(
+                        only(failingAt(IntStream.of(1000, 1400, 1800, 2200)).isolates(2_500, 0))
+                                .isCertain())
+                .isTrue();
+    }
+
+    @Test
+    void whatALaterFaultLeavesBehindDoesNotRaiseAnEarlierBound() {
+        assertThat(
+                        only(failingAt(IntStream.of(1000, 1400, 1800, 2200))
+                                        .suffers(2_500, Story.LONG_DELAY))
+                                .isCertain())
+                .isTrue();
+        assertThat(
+                        labels(
+                                failingAt(IntStream.of(100, 300, 500, 700))
+                                        .suffers(900, Story.LONG_DELAY)))
+                .isEmpty();
+    }
+
+    /// Attempts without a limit time out, until a fault ends that.
+    private static List<Finding> timingOut(int attempts, double millisEach) {
+        var story = Story.of(3).fails(100, 0);
+        double now = 120;
+        for (int i = 1; i <= attempts; i++, now += millisEach) {
+            story.begins(now, 0, i)
+                    .at(now + 20, new AttemptTimedOut(p(0), i))
+                    .isTriedAgain(now + 20, 0, i);
+        }
+        story.suffers(now, "restart").begins(now + 60, 0, 1).succeeds(now + 70, 0, 1);
+        return story.retryingForever().diagnosed(new RecoveryLivelock());
+    }
+
+    @Test
+    void aLaterFaultHidesNoEndlessRetriesThatOutlastedTheBound() {
+        assertThat(timingOut(10, 150))
+                .singleElement()
+                .matches(Finding::isCertain)
+                .extracting(Finding::sentence)
+                .asString()
+                .startsWith("recovery is retried endlessly");
+        assertThat(timingOut(9, 150)).isEmpty();
+        assertThat(timingOut(10, 50)).isEmpty();
     }
 
     @Test

@@ -101,6 +101,37 @@ class SlowTest {
     }
 
     @Test
+    void onlyAnOutageBeforeARecoveryRaisesItsBound() {
+        assertThat(found(recovering().succeeds(1_500, 1, 1).suffers(5_000, Story.LARGE_OUTAGE)))
+                .singleElement()
+                .extracting(Finding::sentence)
+                .asString()
+                .contains("the bound of 1.000s");
+        assertThat(found(recovering().succeeds(1_100, 1, 1).suffers(5_000, Story.LARGE_OUTAGE)))
+                .isEmpty();
+        assertThat(
+                        found(
+                                disturbed(
+                                        recovering()
+                                                .suffers(410, Story.LARGE_OUTAGE)
+                                                .succeeds(1_900, 1, 1),
+                                        5_000)))
+                .isEmpty();
+    }
+
+    @Test
+    void lossesAfterALaterFaultDoNotTurnASlowRecoveryIntoFlapping() {
+        var story =
+                recovering()
+                        .succeeds(1_500, 1, 1)
+                        .suffers(2_000, Story.LONG_DELAY)
+                        .failsAndRecovers(2_100, 1, 50)
+                        .failsAndRecovers(2_300, 1, 50);
+
+        assertThat(found(story)).hasSize(1);
+    }
+
+    @Test
     void whatIsInterruptedAndNeverEndsIsNotSlow() {
         assertThat(found(disturbed(recovering(), 1_300))).isEmpty();
     }

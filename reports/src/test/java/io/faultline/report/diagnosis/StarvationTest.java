@@ -62,6 +62,33 @@ class StarvationTest {
     }
 
     @Test
+    void aShardThatIsLaterCutOffForGoodHasStarvedIfItWaitedForTheWindow() {
+        assertThat(found(passed(2_400).isolates(2_600, 0)))
+                .singleElement()
+                .matches(Finding::isCertain);
+        assertThat(found(passed(1_200).isolates(2_600, 0).failsAndRecovers(2_700, 1, 100)))
+                .isEmpty();
+        assertThat(
+                        found(
+                                passed(Story.of(5).isolates(50, 0).fails(100, 0), 2_400)
+                                        .suffers(2_600, "crash")))
+                .isEmpty();
+    }
+
+    @Test
+    void aLaterOutageDoesNotLengthenTheWindow() {
+        assertThat(found(passed(2_400).suffers(2_600, Story.LARGE_OUTAGE)))
+                .singleElement()
+                .matches(Finding::isCertain);
+        assertThat(
+                        found(
+                                passed(1_200)
+                                        .suffers(2_600, Story.LARGE_OUTAGE)
+                                        .failsAndRecovers(2_700, 1, 100)))
+                .isEmpty();
+    }
+
+    @Test
     void whoHasHisTurnDoesNotStarve() {
         assertThat(found(passed(1_800).begins(1_900, 0, 1).succeeds(2_000, 0, 1))).isEmpty();
     }

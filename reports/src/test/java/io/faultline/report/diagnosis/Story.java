@@ -17,9 +17,13 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.observation.Observed.AttemptFinished;
+import io.faultline.model.observation.Observed.DownCause;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.LockGranted;
 import io.faultline.model.observation.Observed.LockReleased;
 import io.faultline.model.observation.Observed.LockReserved;
+import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.RetryScheduled;
 import io.faultline.model.observation.Observed.StatusChanged;
@@ -41,12 +45,20 @@ final class Story {
 
     static final double END = 10_000;
 
+    /// A kind of fault that adds ten seconds to B and D by what it leaves behind.
+    static final String LONG_DELAY = "long-delay";
+
+    /// A kind of fault that adds ten seconds to D by the number of shards that it hits.
+    static final String LARGE_OUTAGE = "large-outage";
+
+    private static final SimTime NEVER = new SimTime(Long.MAX_VALUE);
     private static final Rules RULES =
             RecordCopier.in(
                     ThreeRegions.RULES, "maxConcurrent", 1, "onPauseTimeout", OnPauseTimeout.ABORT);
 
     private final TraceBuilder builder = new TraceBuilder();
     private final Set<PartitionId> overloaded = new TreeSet<>();
+    private Rules rules = RULES;
 
     /// @param partitions how many there are
     static Story of(int partitions) {
@@ -106,9 +118,28 @@ final class Story {
                 .succeeds(millis + 20 + recovery, rank, 1);
     }
 
+    /// A fault that names no shard, and lasts for 50 ms.
+    Story suffers(double millis, String kind) {
+        return at(millis, new FaultInjected(9, kind, "", List.of()))
+                .at(millis + 50, new FaultHealed(9, kind));
+    }
+
+    /// A shard is cut off until the end of the run.
+    Story isolates(double millis, int rank) {
+        return at(
+                millis,
+                new FaultInjected(8 - rank, "isolation", "", List.of(p(rank))),
+                new PartitionDown(p(rank), DownCause.CUT_OFF));
+    }
+
     /// Whenever this shard fails, requests have been waiting in its queue since its suspicion.
     Story overloads(int rank) {
         overloaded.add(p(rank));
+        return this;
+    }
+
+    Story retryingForever() {
+        rules = RecordCopier.in(RULES, "attempts", Integer.MAX_VALUE);
         return this;
     }
 
@@ -137,7 +168,8 @@ final class Story {
 
     List<Finding> diagnosed(Diagnosis diagnosis) {
         var trace = trace();
-        return diagnosis.find(trace, circumstances(trace));
+        return diagnosis.find(
+                trace, circumstances(trace, rules, time(END), OfferedLoad.STEADY, true, NEVER));
     }
 
     /// All that is found, each as its label, with a question mark if it is only suspected.
@@ -166,18 +198,39 @@ final class Story {
 
     static Circumstances circumstances(
             Trace trace, SimTime end, OfferedLoad offered, boolean noticed) {
+        return circumstances(trace, RULES, end, offered, noticed, NEVER);
+    }
+
+    private static Circumstances circumstances(
+            Trace trace,
+            Rules rules,
+            SimTime end,
+            OfferedLoad offered,
+            boolean noticed,
+            SimTime before) {
+        var kinds =
+                trace.stream()
+                        .filter(it ->
+                                it.time().isBefore(before) && it.what() instanceof FaultInjected)
+                        .map(it -> ((FaultInjected) it.what()).kind())
+                        .toList();
+        var least = Duration.ofSeconds(1);
+        var bound = least.plusSeconds(kinds.contains(LONG_DELAY) ? 10 : 0);
+        int backlog = kinds.contains(LARGE_OUTAGE) ? 10 : 0;
         return new Circumstances(
-                RULES,
+                rules,
                 new Phases(time(0), end, end),
                 end,
-                HealedCore.of(trace, true),
-                Duration.ofSeconds(1),
-                Duration.ofSeconds(1),
-                Duration.ofSeconds(1),
+                HealedCore.of(trace, true, before),
+                bound,
+                bound.plusSeconds(backlog),
+                least.plusSeconds(backlog),
                 Duration.ofMillis(50),
                 "detection 0.400s + recovery 0.600s",
                 offered,
                 noticed,
-                Duration.ZERO);
+                Duration.ZERO,
+                least,
+                (run, time) -> circumstances(run, rules, time, offered, noticed, time));
     }
 }
