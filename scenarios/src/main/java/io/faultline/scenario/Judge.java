@@ -3,7 +3,6 @@ package io.faultline.scenario;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.workload.Workload;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
@@ -32,6 +31,7 @@ import io.faultline.report.verdict.HealedCore;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.report.verdict.Threshold;
 import io.faultline.report.verdict.Verdict;
+import io.faultline.scenario.StabilisationBound.Chaos;
 import io.faultline.scenario.check.ShardlessChecks;
 import io.faultline.scenario.execution.SimulationOutput;
 import io.faultline.scenario.format.Own;
@@ -44,7 +44,6 @@ import io.faultline.scenario.judge.ThresholdCheck;
 
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -55,7 +54,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Measures and diagnoses a run as its scenario requires. [io.faultline.scenario.judge.RunChecks]
@@ -296,33 +294,21 @@ public record Judge(Scenario scenario) {
     /// What has to be known of a run to diagnose it.
     Circumstances circumstances(Trace trace, Outcome outcome) {
         return circumstances(
-                trace, outcome.clock(), scenario.faults(), new SimTime(Long.MAX_VALUE));
+                trace, outcome.clock(), Chaos.of(scenario), new SimTime(Long.MAX_VALUE));
     }
 
     /// The same as if the run had ended just before a time, and no fault had been planned from then
     /// on.
     private Circumstances circumstancesBefore(Trace trace, SimTime time) {
-        var begun = new BitSet();
-        for (var entry : trace.only(FaultInjected.class)) {
-            if (entry.time().isBefore(time)) {
-                begun.set(((FaultInjected) entry.what()).fault());
-            }
-        }
-        var faults =
-                IntStream.range(0, scenario.faults().size())
-                        .filter(begun::get)
-                        .mapToObj(scenario.faults()::get)
-                        .toList();
-        return circumstances(trace, time, faults, time);
+        return circumstances(trace, time, Chaos.of(scenario).before(time, trace), time);
     }
 
-    private Circumstances circumstances(
-            Trace trace, SimTime end, List<PlannedFault> faults, SimTime before) {
-        var few = StabilisationBound.of(scenario, faults, () -> 0);
+    private Circumstances circumstances(Trace trace, SimTime end, Chaos chaos, SimTime before) {
+        var few = StabilisationBound.of(scenario, chaos, () -> 0);
         var bound = few.total();
         var drain =
                 StabilisationBound.of(
-                        scenario, faults, () -> FaultBacklog.peak(trace, bound, before));
+                        scenario, chaos, () -> FaultBacklog.peak(trace, bound, before));
         return new Circumstances(
                 Rules.of(scenario.protocol()),
                 scenario.phases().parts(),

@@ -3,22 +3,27 @@ package io.faultline.scenario;
 import static java.util.Comparator.naturalOrder;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
 import io.faultline.kernel.random.Distribution;
 import io.faultline.model.Backoff;
 import io.faultline.model.Protocol;
 import io.faultline.model.barrier.OnDeadline;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.network.NetworkSettings;
+import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.recovery.RecoveryPhase;
 import io.faultline.model.recovery.RecoverySettings;
 import io.faultline.model.workload.Workload;
+import io.faultline.report.diagnosis.LastFault;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// How long a system may take at most to be healthy again once nothing goes wrong any more: the sum
@@ -65,6 +70,31 @@ public record StabilisationBound(List<Term> terms) {
         }
     }
 
+    /// The faults whose after-effects count, and when they are over.
+    record Chaos(List<PlannedFault> faults, SimTime end) {
+        static Chaos of(Scenario scenario) {
+            return new Chaos(scenario.faults(), scenario.phases().parts().quiet());
+        }
+
+        /// That of a run in which nothing had been planned after the last disturbance before a
+        /// time.
+        Chaos before(SimTime time, Trace trace) {
+            var over = LastFault.before(time, trace).at();
+            var begun = new BitSet();
+            for (var entry : trace.only(FaultInjected.class)) {
+                if (entry.time().isBefore(time) && !entry.time().isAfter(over)) {
+                    begun.set(((FaultInjected) entry.what()).fault());
+                }
+            }
+            return new Chaos(
+                    IntStream.range(0, faults.size())
+                            .filter(begun::get)
+                            .mapToObj(faults::get)
+                            .toList(),
+                    over);
+        }
+    }
+
     /// What the bound of a scenario depends on.
     private record Causes(
             Topology topology,
@@ -92,7 +122,7 @@ public record StabilisationBound(List<Term> terms) {
             known =
                     new Known(
                             causes,
-                            sum(scenario, scenario.faults(), atOnce(scenario.topology(), 0)));
+                            sum(scenario, Chaos.of(scenario), atOnce(scenario.topology(), 0)));
             last = known;
         }
         return known.bound;
@@ -100,20 +130,17 @@ public record StabilisationBound(List<Term> terms) {
 
     /// The bound of a run of a scenario.
     ///
-    /// @param faults those of the scenario that count
     /// @param backlog the most shards that its faults put out of service at once
-    public static StabilisationBound of(
-            Scenario scenario, List<PlannedFault> faults, IntSupplier backlog) {
+    static StabilisationBound of(Scenario scenario, Chaos chaos, IntSupplier backlog) {
         var topology = scenario.topology();
         int least = atOnce(topology, 0);
         int atOnce = least < LEAST_BACKLOG ? least : atOnce(topology, backlog.getAsInt());
-        return atOnce == least && faults.equals(scenario.faults())
+        return atOnce == least && chaos.equals(Chaos.of(scenario))
                 ? of(scenario)
-                : sum(scenario, faults, atOnce);
+                : sum(scenario, chaos, atOnce);
     }
 
-    private static StabilisationBound sum(
-            Scenario scenario, List<PlannedFault> faults, int atOnce) {
+    private static StabilisationBound sum(Scenario scenario, Chaos chaos, int atOnce) {
         var terms = new ArrayList<Term>();
         var protocol = scenario.protocol();
         var vacancy = protocol.leadership().maxLeaderlessTime();
@@ -129,10 +156,10 @@ public record StabilisationBound(List<Term> terms) {
         if (loss.isPositive()) {
             terms.add(new Term("loss", loss));
         }
-        addLeftBehind(terms, "backoff", backedOff(scenario));
-        addLeftBehind(terms, "resend", resend(scenario, faults));
-        addLeftBehind(terms, "late messages", late(faults));
-        addLeftBehind(terms, "clocks", clocks(faults, terms));
+        addLeftBehind(terms, "backoff", backedOff(scenario, chaos.end));
+        addLeftBehind(terms, "resend", resend(scenario, chaos.faults));
+        addLeftBehind(terms, "late messages", late(chaos.faults));
+        addLeftBehind(terms, "clocks", clocks(chaos.faults, terms));
         addLeftBehind(terms, "circuit breakers", breakers(scenario));
         return new StabilisationBound(List.copyOf(terms));
     }
@@ -290,14 +317,14 @@ public record StabilisationBound(List<Term> terms) {
     }
 
     /// The wait that unlimited attempts may have backed off to when the faults end.
-    private static Duration backedOff(Scenario scenario) {
+    private static Duration backedOff(Scenario scenario, SimTime faultsEnd) {
         var settings = scenario.protocol().recovery();
         var backoff = settings.backoff();
         if (settings.attempts() != RecoverySettings.UNLIMITED || !backoff.hasGrowingDelay()) {
             return Duration.ZERO;
         }
         // The waits so far are a geometric series, whose sum is at most the time that has passed.
-        double passed = scenario.phases().parts().quiet().nanos();
+        double passed = faultsEnd.nanos();
         double wait = backoff.base().toNanos() + (backoff.factor() - 1) * passed;
         return backoff.jitter().longest(shorter(Duration.ofNanos((long) wait), backoff.cap()));
     }

@@ -14,6 +14,7 @@ import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.RetryScheduled;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.course.NegligibleFaults;
+import io.faultline.report.diagnosis.Disturbances.Calm;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.diagnosis.Stretch.Moment;
 import io.faultline.report.text.Quantity;
@@ -128,6 +129,25 @@ record BudgetSearch(Trace trace, Circumstances circumstances, Supplier<RecoveryL
         return circumstances.rules().attempts() >= ENDLESS;
     }
 
+    /// Whether a period had enough retries to be endless. Their number then takes the place of the
+    /// bound, which for thousands of attempts is hours.
+    boolean mayBeEndless(Calm calm) {
+        return retriesForever()
+                && (count(AttemptTimedOut.class, calm) >= ENOUGH_TIMEOUTS
+                        || count(LockGranted.class, calm) >= ENOUGH_ATTEMPTS);
+    }
+
+    private int count(Class<?> kind, Calm calm) {
+        int count = 0;
+        for (var entry : trace.only(kind)) {
+            if (entry.time().isAfter(calm.until())) {
+                break;
+            }
+            count += entry.index() > calm.since().entry() ? 1 : 0;
+        }
+        return count;
+    }
+
     /// The longest pause within one effort. Endless retries may back off beyond the bound.
     private Duration longestPause(Stretch stretch) {
         var longest = Duration.ZERO;
@@ -142,12 +162,9 @@ record BudgetSearch(Trace trace, Circumstances circumstances, Supplier<RecoveryL
         return longest.plus(bound());
     }
 
-    /// What would be proven had the run ended when the next fault began. A fault within the bound
-    /// leaves nothing proven.
+    /// What would be proven had the run ended when the next fault began.
     Optional<Finding> findBeforeNextFault(Stretch stretch) {
-        if (stretch.last()
-                || stretch.afterLastStable(bound()) == stretch.moments().size()
-                || stretch.end().since(stretch.from()).compareTo(bound()) < 0) {
+        if (stretch.last() || stretch.afterLastStable(bound()) == stretch.moments().size()) {
             return Optional.empty();
         }
         return find(stretch.asLast()).filter(Finding::isCertain);

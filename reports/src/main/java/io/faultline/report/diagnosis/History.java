@@ -153,8 +153,12 @@ public final class History {
     }
 
     /// Those by which a period between faults is judged. Where all shards were soon healthy for
-    /// good, no bound and no excuse makes a difference, so those of the run will do.
+    /// good and throughput was normal, no bound and no excuse makes a difference, so those of the
+    /// run will do.
     Circumstances circumstancesIn(Calm calm) {
+        if (mayBeEndless(calm)) {
+            return circumstancesBefore(calm.until());
+        }
         var due = calm.since().at().plus(circumstances.least());
         if (calm.until().isBefore(due)) {
             return circumstances;
@@ -163,9 +167,17 @@ public final class History {
             health = new TreeMap<>(Map.of(SimTime.ZERO, true));
             ShardHealthTracker.replay(significant(), _ -> true, health::put);
         }
-        return health.subMap(health.floorKey(due), calm.until()).containsValue(false)
+        boolean isUnhealthy =
+                health.subMap(health.floorKey(due), calm.until()).containsValue(false);
+        return isUnhealthy
+                        || throughput().filter(it -> Metastable.isPossibleIn(calm, it)).isPresent()
                 ? circumstancesBefore(calm.until())
                 : circumstances;
+    }
+
+    private boolean mayBeEndless(Calm calm) {
+        return new BudgetSearch(significant(), circumstances, this::recoveryLoad)
+                .mayBeEndless(calm);
     }
 
     /// When partitions served no client.
@@ -335,6 +347,10 @@ public final class History {
             earlierStretches = new ArrayList<>();
             for (var calm : disturbances().calmsBefore(lastFault())) {
                 var then = circumstancesIn(calm);
+                if (calm.until().isBefore(calm.since().at().plus(then.bound()))
+                        && !mayBeEndless(calm)) {
+                    continue; // too short to show anything
+                }
                 if (then == circumstances) {
                     healthy.add(calm);
                 } else {

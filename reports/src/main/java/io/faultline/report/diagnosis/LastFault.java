@@ -74,9 +74,8 @@ public record LastFault(SimTime at, int entry) {
     }
 
     /// The same of the faults that began before a time.
-    ///
-    /// @param trace without negligible faults
-    static LastFault before(SimTime time, Trace trace) {
+    public static LastFault before(SimTime time, Trace run) {
+        var trace = NegligibleFaults.hiddenIn(run);
         return at(
                 trace,
                 endsByBegin(trace).entrySet().stream()

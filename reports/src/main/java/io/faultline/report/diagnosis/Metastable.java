@@ -10,9 +10,11 @@ import io.faultline.model.observation.RequestObserved.RequestAnswered;
 import io.faultline.model.observation.RequestObserved.RequestFailed;
 import io.faultline.model.observation.RequestObserved.RequestRepeated;
 import io.faultline.report.course.NegligibleFaults;
+import io.faultline.report.diagnosis.Disturbances.Calm;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.diagnosis.Throughput.Usual;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.HealedCore;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -240,14 +242,34 @@ public record Metastable() implements Diagnosis {
         if (found.isEmpty()) {
             return List.of();
         }
-        var known = history.circumstances();
-        var core = known.core();
-        var throughput = found.get().withScaledBaseline((double) core.size() / core.total());
         if (history.has(RequestObserved.class)) {
-            return storm(history, throughput).stream().toList();
+            return storm(history, found.get()).stream().toList();
         }
+        return history.allStretches().stream()
+                .map(it -> it.circumstances().core())
+                .distinct()
+                .flatMap(core -> slumps(history, core, expectedOf(core, found.get())).stream())
+                .sorted(Comparator.comparing(Finding::from))
+                .toList();
+    }
+
+    /// Whether enough windows of a period were low to look closer.
+    static boolean isPossibleIn(Calm calm, Throughput throughput) {
+        int from = throughput.firstWindowFrom(calm.since().at());
+        int to = throughput.firstWindowFrom(calm.until());
+        return IntStream.range(from, to).filter(throughput::isLowWindow).count() >= LEAST_LOW;
+    }
+
+    /// Less is expected only from when on a fault keeps shards out.
+    private static Throughput expectedOf(HealedCore core, Throughput throughput) {
+        return throughput.withScaledBaseline((double) core.size() / core.total());
+    }
+
+    /// Those of the stretches in which just these shards had to be healthy.
+    private List<Finding> slumps(History history, HealedCore core, Throughput throughput) {
+        var known = history.circumstances();
         int windows = throughput.windowCount();
-        var well = well(history, throughput);
+        var well = well(history, core, throughput);
         var shortfall =
                 new ThroughputShortfall(throughput, known.offered(), core.size(), known.end());
         var findings = new ArrayList<Finding>();
@@ -258,7 +280,7 @@ public record Metastable() implements Diagnosis {
             boolean isLow = i < windows && well[i] && throughput.isLowWindow(i);
             boolean isOver = i == windows || !well[i] || i - last > HOLD && last >= 0;
             if (isOver && low >= LEAST_LOW && shortfall.isSignificant(from, last + 1)) {
-                findings.add(finding(history, throughput, from, last + 1));
+                findings.add(finding(history, core, throughput, from, last + 1));
             }
             if (isOver) {
                 from = -1;
@@ -280,7 +302,10 @@ public record Metastable() implements Diagnosis {
         return history.allStretches().reversed().stream()
                 .filter(it -> history.lastFaultBefore(it).isPresent())
                 .flatMap(stretch ->
-                        storm(history, throughput, stretch)
+                        storm(
+                                history,
+                                expectedOf(stretch.circumstances().core(), throughput),
+                                stretch)
                                 .filter(it -> it.isCertain() || stretch.last())
                                 .stream())
                 .min(Comparator.comparing(Finding::certainty));
@@ -297,7 +322,7 @@ public record Metastable() implements Diagnosis {
         }
         var begin = throughput.windowStart(from);
         var load = Load.of(history.trace(), begin, stretch.end());
-        var well = well(history, throughput);
+        var well = well(history, stretch.circumstances().core(), throughput);
         boolean isWell = IntStream.range(from, windows).allMatch(window -> well[window]);
         if (load.isEasing() || !isWell && !load.isStorm()) {
             return Optional.empty();
@@ -383,12 +408,15 @@ public record Metastable() implements Diagnosis {
 
     /// In which windows without a fault, after the last change of load, the system was well
     /// throughout.
-    private static boolean[] well(History history, Throughput throughput) {
+    private static boolean[] well(History history, HealedCore core, Throughput throughput) {
         int windows = throughput.windowCount();
         int settled = throughput.firstWindowFrom(throughput.finalLoadSince());
         long length = throughput.baseline().window().toNanos();
         boolean[] well = new boolean[windows];
         for (var stretch : history.allStretches()) {
+            if (!stretch.circumstances().core().equals(core)) {
+                continue;
+            }
             long begin = -1;
             for (int i = 0; i <= stretch.moments().size(); i++) {
                 boolean over = i == stretch.moments().size() || !stretch.moments().get(i).healthy();
@@ -410,7 +438,8 @@ public record Metastable() implements Diagnosis {
 
     /// @param from the first low window
     /// @param to the first after the last low one
-    private Finding finding(History history, Throughput throughput, int from, int to) {
+    private Finding finding(
+            History history, HealedCore core, Throughput throughput, int from, int to) {
         var low = List.copyOf(throughput.countsPerWindow().subList(from, to));
         var begin = throughput.windowStart(from);
         var end = throughput.windowStart(to);
@@ -422,9 +451,7 @@ public record Metastable() implements Diagnosis {
                 "for %s all %s were healthy, but throughput was %s operations per second instead of %s"
                         .formatted(
                                 Quantity.time(end.since(begin).toNanos()),
-                                history.circumstances().core().isWhole()
-                                        ? "shards"
-                                        : "remaining shards",
+                                core.isWhole() ? "shards" : "remaining shards",
                                 perSecond(throughput, mean(low)),
                                 perSecond(throughput, throughput.baseline().mean())),
                 new Slump(throughput.baseline(), from, low));

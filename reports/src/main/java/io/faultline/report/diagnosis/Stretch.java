@@ -92,11 +92,10 @@ record Stretch(List<Moment> moments, SimTime end, boolean last, Circumstances ci
         return stretches;
     }
 
-    /// Those of the calm periods between faults, in order. Periods shorter than the bound show
-    /// nothing.
+    /// Those of the calm periods between faults, in order.
     static List<Stretch> in(List<Calm> calms, Trace trace, Circumstances circumstances) {
         var left = new ArrayDeque<>(calms);
-        left.removeIf(it -> it.until().since(it.since().at()).compareTo(circumstances.bound()) < 0);
+
         var stretches = new ArrayList<Stretch>();
         if (left.isEmpty()) {
             return stretches;

@@ -84,6 +84,16 @@ class MetastableTest {
     }
 
     @Test
+    void aShardThatIsCutOffLaterDoesNotLowerWhatWasExpectedBefore() {
+        assertThat(found(of(second -> second < 10 ? 90 : 60).isolates(60_000 - 5, 2)))
+                .singleElement()
+                .extracting(Finding::sentence)
+                .asString()
+                .endsWith("60 operations per second instead of 90");
+        assertThat(found(of(_ -> 90).isolates(60_000 - 5, 2))).isEmpty();
+    }
+
+    @Test
     void aBetterSecondOrTwoDoNotEndIt() {
         assertThat(found(of(second -> second < 20 || second == 25 || second == 26 ? 20 : 12)))
                 .hasSize(1);

@@ -371,7 +371,7 @@ class RecoveryLivelockTest {
     }
 
     @Test
-    void aLaterFaultHidesNoEndlessRetriesThatOutlastedTheBound() {
+    void aLaterFaultHidesNoEndlessRetries() {
         assertThat(timingOut(10, 150))
                 .singleElement()
                 .matches(Finding::isCertain)
@@ -379,7 +379,7 @@ class RecoveryLivelockTest {
                 .asString()
                 .startsWith("recovery is retried endlessly");
         assertThat(timingOut(9, 150)).isEmpty();
-        assertThat(timingOut(10, 50)).isEmpty();
+        assertThat(timingOut(10, 50)).hasSize(1);
     }
 
     @Test

@@ -199,8 +199,10 @@ public final class ReferencePages {
                             + " recover six failed shards, or half of the shards if that is fewer."
                             + " D is the same sum for the most shards that the faults put out of"
                             + " service at once, and at least B. W is 2 · D. None of them grows"
-                            + " with the size of the system. If a run ends unhealthy before a"
-                            + " diagnosis has had its time, the check is inconclusive.",
+                            + " with the size of the system. The time before a fault is judged"
+                            + " without it: the fault raises no earlier bound and excuses no"
+                            + " earlier failure. If a run ends unhealthy before a diagnosis has had"
+                            + " its time, the check is inconclusive.",
                         List.of("Name", "Subtypes", "Concerns", "Definition"),
                         Diagnosis.all().stream()
                                 .map(it ->

@@ -12,6 +12,7 @@ import io.faultline.scenario.ScenarioWriter;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A recovery that takes 8 s is retried without a limit.
@@ -53,6 +54,25 @@ class EndlessRetriesTest {
                         "10m");
 
         assertThat(result.verdict().exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "5000, 30s, HELD",
+        "5000, 2m, VIOLATED",
+        "unlimited, 30s, HELD",
+        "unlimited, 15m, VIOLATED"
+    })
+    void aShardThatIsCutOffLaterIsExcusedOnlyBeforeTenTimeouts(
+            String attempts, String cutOff, Answer expected) {
+        var later =
+                SCENARIO_TEMPLATE
+                        .replace("chaos: 30s", "chaos: 16m")
+                        .replace("} }]", "} }, { at: %s, isolation: { nodes: [n1] } }]");
+        var result =
+                run(later, "timeout: 4s, attempts: " + attempts + CONSTANT_BACKOFF, "1m", cutOff);
+
+        assertThat(judgement(result, "never").answer()).isEqualTo(expected);
     }
 
     @Test

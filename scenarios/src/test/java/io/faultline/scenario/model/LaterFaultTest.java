@@ -1,0 +1,42 @@
+package io.faultline.scenario.model;
+
+import static io.faultline.scenario.InlineRuns.judgement;
+import static io.faultline.scenario.InlineRuns.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.report.verdict.Answer;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A fault raises the bounds only of the recoveries that follow it.
+class LaterFaultTest {
+
+    @ParameterizedTest
+    @CsvSource({"20s, VIOLATED", "9s, HELD"})
+    void aLargerOutageDoesNotExcuseAnEarlierSlowRecovery(String reconnected, Answer expected) {
+        var result =
+                run(
+                        """
+                        topology:
+                          partitions: 40
+                          startJitter: 0ms..400ms
+                          network: { latency: 1ms..5ms, retransmit: 200ms }
+                          inStep: true
+                        protocol:
+                          detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 4s }
+                          recovery: { attempts: 2, pauseTimeout: 500ms, transfer: {}, stops: all }
+                        phases: { chaos: 50s, quiet: 30s }
+                        faults:
+                          - { during: 3s..%s, isolation: { nodes: [n3] } }
+                          - { during: 40s..41s, crash: { nodes: { mode: fixed, count: 18 } } }
+                        observe: { messages: false }
+                        expect: { never: [slow] }
+                        """,
+                        reconnected);
+
+        assertThat(judgement(result, "never").answer()).isEqualTo(expected);
+        assertThat(result.findings()).allMatch(it -> it.certificate().verify(result.trace()));
+    }
+}
