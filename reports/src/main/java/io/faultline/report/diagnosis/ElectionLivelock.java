@@ -79,7 +79,8 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
             return DiagnosisScope.unchecked("no member stood for election");
         }
         var vacancy = new Vacancy(history);
-        if (vacancy.longest.compareTo(history.circumstances().bound()) > 0) {
+        var then = history.circumstancesOf(vacancy.from, vacancy.from.plus(vacancy.longest));
+        if (vacancy.longest.compareTo(then.bound()) > 0) {
             return DiagnosisScope.unchecked(
                     "there was no leader for %s from %s although a majority was up, but too few elections ended to tell why"
                             .formatted(Quantity.time(vacancy.longest.toNanos()), vacancy.from));
@@ -375,15 +376,16 @@ public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
     /// @param until the entry at which the series is judged, or the size of the trace
     private Optional<Finding> finding(Series series, int until, History history) {
         var trace = history.trace();
-        var circumstances = history.circumstances();
-        var to = until < trace.size() ? trace.get(until).time() : circumstances.end();
+        var to = until < trace.size() ? trace.get(until).time() : history.circumstances().end();
         if (2 * series.electionEntryIndices.size() < MIN_ELECTIONS || series.hasStableLeader(to)) {
             return Optional.empty();
         }
         var elections = List.copyOf(series.electionEntryIndices);
         var first = trace.get(elections.getFirst());
         var length = to.since(first.time());
-        boolean isLong = length.compareTo(circumstances.bound()) > 0;
+        var bound = history.circumstancesOf(first.time(), to).bound();
+        boolean isLong =
+                length.compareTo(bound) > 0 && series.longestLeadershipNanos <= bound.toNanos();
         return Optional.of(
                 new Finding(
                         name(),

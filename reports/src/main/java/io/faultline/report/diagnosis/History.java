@@ -152,6 +152,16 @@ public final class History {
         return earlier.computeIfAbsent(time, _ -> circumstances.earlier().apply(trace, time));
     }
 
+    /// Those that tell whether a condition has outlasted B, which no fault after it raises.
+    Circumstances circumstancesOf(SimTime from, SimTime to) {
+        var length = to.since(from);
+        boolean isInDoubt =
+                length.compareTo(circumstances.least()) > 0
+                        && length.compareTo(circumstances.bound()) <= 0
+                        && to.isBefore(circumstances.end());
+        return isInDoubt ? circumstancesBefore(to) : circumstances;
+    }
+
     /// Those by which a period between faults is judged. Where all shards were soon healthy for
     /// good and throughput was normal, no bound and no excuse makes a difference, so those of the
     /// run will do.

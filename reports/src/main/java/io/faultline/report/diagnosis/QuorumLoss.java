@@ -284,30 +284,27 @@ public record QuorumLoss() implements Diagnosis {
     @Override
     public List<Finding> find(History history) {
         var trace = history.significant();
-        var circumstances = history.circumstances();
         var findings = new ArrayList<Finding>();
         var gone = new ArrayList<Integer>();
         var course = new Course(trace);
         course.on(QuorumGone.class).then((at, _) -> gone.add(at.index()));
         course.on(QuorumBack.class)
                 .then((at, _) -> {
-                    findings.add(finding(trace, gone, Optional.of(at), circumstances));
+                    findings.add(finding(trace, gone, Optional.of(at), history));
                     gone.clear();
                 });
         course.read();
         if (!gone.isEmpty()) {
-            findings.add(finding(trace, gone, Optional.empty(), circumstances));
+            findings.add(finding(trace, gone, Optional.empty(), history));
         }
         return findings;
     }
 
     private Finding finding(
-            Trace trace,
-            List<Integer> gone,
-            Optional<Trace.Entry> back,
-            Circumstances circumstances) {
+            Trace trace, List<Integer> gone, Optional<Trace.Entry> back, History history) {
         var first = trace.get(gone.getFirst());
-        var to = back.map(Trace.Entry::time).orElse(circumstances.end());
+        var to = back.map(Trace.Entry::time).orElse(history.circumstances().end());
+        var circumstances = history.circumstancesOf(first.time(), to);
         var gap = gap(trace, gone, back);
         boolean byOperator = back.filter(entry -> isOperators(trace, entry)).isPresent();
         boolean isFinal =

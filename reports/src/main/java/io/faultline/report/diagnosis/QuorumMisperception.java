@@ -185,13 +185,12 @@ public record QuorumMisperception() implements Diagnosis {
     @Override
     public List<Finding> find(History history) {
         var trace = history.trace();
-        var circumstances = history.circumstances();
         var findings = new ArrayList<Finding>();
         if (history.has(QuorumGone.class)) {
             acts(trace, findings);
         }
         if (history.has(QuorumLost.class)) {
-            refusals(history.significant(), circumstances, findings);
+            refusals(history, findings);
         }
         return findings;
     }
@@ -238,7 +237,8 @@ public record QuorumMisperception() implements Diagnosis {
                         new Acts(gone.getFirst(), List.copyOf(acts))));
     }
 
-    private void refusals(Trace trace, Circumstances circumstances, List<Finding> findings) {
+    private void refusals(History history, List<Finding> findings) {
+        var trace = history.significant();
         var since = new ArrayList<Integer>();
         var refusals = new ArrayList<Integer>();
         var course = new Course(trace);
@@ -247,7 +247,7 @@ public record QuorumMisperception() implements Diagnosis {
             if (view.isWrong()) {
                 since.add(at.index());
             } else {
-                refused(trace, since, at.index(), refusals, circumstances, findings);
+                refused(history, since, at.index(), refusals, findings);
                 since.clear();
                 refusals.clear();
             }
@@ -259,23 +259,24 @@ public record QuorumMisperception() implements Diagnosis {
                     }
                 });
         course.read();
-        refused(trace, since, trace.size(), refusals, circumstances, findings);
+        refused(history, since, trace.size(), refusals, findings);
     }
 
     private void refused(
-            Trace trace,
+            History history,
             List<Integer> changes,
             int until,
             List<Integer> refusals,
-            Circumstances circumstances,
             List<Finding> findings) {
         if (changes.isEmpty()) {
             return;
         }
+        var trace = history.significant();
         int since = changes.getFirst();
         boolean atEnd = until == trace.size();
         var from = trace.get(since).time();
-        SimTime to = atEnd ? circumstances.end() : trace.get(until).time();
+        SimTime to = atEnd ? history.circumstances().end() : trace.get(until).time();
+        var circumstances = history.circumstancesOf(from, to);
         boolean isLong = to.since(from).compareTo(circumstances.bound()) > 0;
         if (isLong || atEnd && !refusals.isEmpty() && to.isAfter(from)) {
             findings.add(
