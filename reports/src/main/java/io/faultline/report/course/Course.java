@@ -1,7 +1,6 @@
 package io.faultline.report.course;
 
 import io.faultline.kernel.Observation;
-import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.history.RecordedRequests;
 import io.faultline.report.invariant.history.ClientHistory;
@@ -175,21 +174,6 @@ public final class Course {
     /// Reads to the current end of the trace, skipping entries that have no subscriber.
     public void read() {
         readUntil(trace().size());
-    }
-
-    /// Reads the observations before a time.
-    public void readBefore(SimTime time) {
-        int low = 0;
-        int high = trace().size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (trace().get(middle).time().isBefore(time)) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        readUntil(low);
     }
 
     /// Reads up to an entry, exclusive.

@@ -95,7 +95,6 @@ record Stretch(List<Moment> moments, SimTime end, boolean last, Circumstances ci
     /// Those of the calm periods between faults, in order.
     static List<Stretch> in(List<Calm> calms, Trace trace, Circumstances circumstances) {
         var left = new ArrayDeque<>(calms);
-
         var stretches = new ArrayList<Stretch>();
         if (left.isEmpty()) {
             return stretches;

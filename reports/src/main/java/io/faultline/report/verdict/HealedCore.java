@@ -103,7 +103,7 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
                         failed.remove(it.partition());
                     }
                 });
-        course.readBefore(until);
+        course.readUntil(entriesBefore(until, trace));
         var keptOut = new TreeMap<PartitionId, Integer>();
         down.forEach((partition, entry) -> {
             var wipe = wiped.get(places.get(partition));
@@ -126,6 +126,20 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
                 hazard(partition, striking)
                         .ifPresent(fault -> keptOut.putIfAbsent(partition, fault)));
         return new HealedCore(places.size(), keptOut);
+    }
+
+    private static int entriesBefore(SimTime time, Trace trace) {
+        int low = 0;
+        int high = trace.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (trace.get(middle).time().isBefore(time)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     /// The times at which one fault took one partition out.
