@@ -8,6 +8,7 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.ModelSettings;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.World;
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.Episodes;
 import io.faultline.model.fault.ErrorReply;
 import io.faultline.model.fault.FaultPlan;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 /// Executes simulations in this JVM: builds the world, plans the faults and actions, and runs the
 /// events. A worker JVM uses it too, to run programs.
@@ -281,6 +283,8 @@ public final class InProcessRunner implements SimulationRunner {
         }
         if (scenario.clients().isPresent()) {
             RequestLog.of(world).enableTransactionRecording();
+            var clients = scenario.clients().orElseThrow().hosts().stream().map(NodeId::new);
+            NameService.of(world).setClients(clients.collect(Collectors.toSet()));
         }
         world.coordinator().prevent(alteration.prevented());
         if (new NeededEvents(scenario).hasWarmupFaults()) {

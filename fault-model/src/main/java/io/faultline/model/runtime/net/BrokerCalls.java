@@ -165,7 +165,10 @@ final class BrokerCalls implements BrokerReader.Listener {
 
     @Override
     public void onFetch() {
-        log.redeliveries().groups().onFetch(this);
+        // A client that reads a topic to check it stores nothing, and need not come back.
+        if (!clientStack.names().isClient(client)) {
+            log.redeliveries().groups().onFetch(this);
+        }
     }
 
     @Override

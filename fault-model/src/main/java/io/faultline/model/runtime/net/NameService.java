@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -59,6 +60,10 @@ public final class NameService implements ProgramNetwork {
 
     private List<Bytes> observedSizes = List.of();
     private boolean observesConnections;
+
+    /// Looked up, never iterated.
+    private Set<NodeId> clients = Set.of();
+
     private Optional<CallLog> callLog = Optional.empty();
 
     /// Stands in for `callLog`; null until the first connection.
@@ -217,6 +222,15 @@ public final class NameService implements ProgramNetwork {
     public void observeReceivedSizes(Collection<Bytes> sizes) {
         this.observedSizes =
                 sizes.stream().distinct().sorted(Comparator.comparing(Bytes::count)).toList();
+    }
+
+    /// Names the hosts that test the system, and are no part of it.
+    public void setClients(Set<NodeId> hosts) {
+        clients = Set.copyOf(hosts);
+    }
+
+    boolean isClient(NodeId host) {
+        return clients.contains(host);
     }
 
     /// Adds new connections to the trace.

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.Pause;
 import io.faultline.model.runtime.wire.RecordedWrite;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.Set;
 
 /// A run knows for how long a broker may repeat a delivery. The tests replay lines of the
 /// recordings of real clients and brokers.
@@ -302,6 +305,15 @@ class RedeliveriesTest {
         broker.close("6", CONSUMER);
 
         assertThat(broker.awaitedIn(0)).hasSize(isAwaited ? 1 : 0);
+    }
+
+    @Test
+    void aClientThatOnlyChecksATopicIsNotAwaited() {
+        lan.machine(CONSUMER).names().setClients(Set.of(new NodeId("n" + CONSUMER)));
+        fetchWithoutGroup(KAFKA_DELIVERED);
+        broker.close("6", CONSUMER);
+
+        broker.assertNothingAwaited();
     }
 
     @ParameterizedTest
