@@ -216,7 +216,7 @@ public record Starvation() implements Diagnosis {
             return Optional.empty();
         }
 
-        /// Nor does a later fault that raises the bound, or keeps the shard out for good.
+        /// Nor does a later fault that raises the bound, or keeps the shard down permanently.
         private Optional<SimTime> starvedBeforeAFault(
                 PartitionId partition, Wait wait, List<SimTime> passes) {
             var earliest = wait.from.plus(circumstances.least().multipliedBy(2));

@@ -43,7 +43,7 @@ final class SilentShard {
         return lossAt(entry).flatMap(it -> explain(it, ""));
     }
 
-    /// The first loss of one shard, and the others that flapped: each has a finding of its own.
+    /// The first loss of one shard, and the others that flapped: each has a separate finding.
     Optional<Mechanism> flapping(Flapping.Losses losses, List<Finding> findings) {
         var others = new TreeSet<PartitionId>();
         for (var finding : findings) {

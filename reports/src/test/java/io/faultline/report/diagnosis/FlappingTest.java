@@ -107,7 +107,7 @@ class FlappingTest {
         assertThat(found(story.at(500, new FaultHealed(0, "flapping")))).isEmpty();
     }
 
-    /// A crash for good; the shard is taken for healthy again and again although it stays down.
+    /// A permanent crash; the shard is repeatedly considered healthy although it stays down.
     private static Story staysDown(double... losses) {
         var crash = new FaultInjected(0, "crash", "", List.of(p(1)));
         return toggles(
