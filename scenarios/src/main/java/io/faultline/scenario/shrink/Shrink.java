@@ -92,6 +92,7 @@ public final class Shrink {
     private static final Duration SHORTEST_STRIKE = Duration.ofMillis(1);
 
     private static final int STRIKES = 8;
+    private static final int OTHER_STREAMS = 16;
 
     /// How many nodes are tried, one by one, where a trace does not say which of them were struck.
     private static final int MOST_NODES = 16;
@@ -178,13 +179,17 @@ public final class Shrink {
                     path -> isSetting(path) && !path.equals(SEED) && !selectsCode(path));
         }
         reduced.endOwnRuns();
-        repeat(() -> {
-            // Settings come last: without one, a failure may need more faults and
-            // partitions.
-            repeat(this::smaller);
-            fewerSettings();
-            rounder();
-        });
+        repeat(this::simplify);
+        if (fewerPartitionsWithOtherStreams()) {
+            repeat(this::simplify);
+        }
+    }
+
+    private void simplify() {
+        // Settings come last: without one, a failure may need more faults and partitions.
+        repeat(this::smaller);
+        fewerSettings();
+        rounder();
     }
 
     /// Whether the scenario may have other code without this setting. Parsing it would then resolve
@@ -395,6 +400,30 @@ public final class Shrink {
                 return;
             }
         }
+    }
+
+    /// A fault that still needs its random stream fails by luck, such as one of many random delays
+    /// that outlasts a timeout. A system of at most half the size may need another stream for that.
+    private boolean fewerPartitionsWithOtherStreams() {
+        int partitions = draft().text(size()).map(Integer::parseInt).orElse(1);
+        var streams =
+                IntStream.range(0, draft().size(FAULTS))
+                        .mapToObj(i -> FAULTS.then(i).then("stream"))
+                        .filter(it -> draft().at(it).isPresent())
+                        .toList();
+        if (streams.size() != 1) {
+            return false;
+        }
+        for (int n = 1; n <= partitions / 2; n += 1 + n / 2) {
+            var smaller = sized(compacted(draft(), n), n);
+            var candidates =
+                    IntStream.rangeClosed(1, OTHER_STREAMS)
+                            .mapToObj(it -> smaller.with(streams.getFirst(), Integer.toString(it)));
+            if (reduced.first(candidates) >= 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Scales down the protocol's counts that limit something only in the larger system, such as
