@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Records the messages on one connection to a broker as calls.
 final class BrokerCalls implements BrokerReader.Listener {
@@ -246,7 +247,7 @@ final class BrokerCalls implements BrokerReader.Listener {
         return reader.reservedQueues(acknowledgementOffset != NONE);
     }
 
-    boolean isSubscribedTo(String queue) {
+    boolean isSubscribedTo(Predicate<String> queue) {
         return reader.isSubscribedTo(queue);
     }
 

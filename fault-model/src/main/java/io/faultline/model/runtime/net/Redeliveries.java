@@ -34,7 +34,7 @@ final class Redeliveries {
     private final Destinations destinations;
     private final ConsumerGroups groups = new ConsumerGroups(this::annotate);
     private final UnstoredAcknowledgements unstored = new UnstoredAcknowledgements(this::annotate);
-    private final ReservedMessages reserved = new ReservedMessages(this::annotate);
+    private final ReservedMessages reserved;
     private final UnreadDeliveries unread = new UnreadDeliveries();
 
     // Of JetStream. A message is in at most one of these.
@@ -61,6 +61,7 @@ final class Redeliveries {
     Redeliveries(Trace trace, Destinations destinations) {
         this.trace = trace;
         this.destinations = destinations;
+        reserved = new ReservedMessages(destinations, this::annotate);
     }
 
     ConsumerGroups groups() {

@@ -2,6 +2,7 @@ package io.faultline.model.runtime.net;
 
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.DueRedeliveries.Delivery;
+import io.faultline.model.runtime.wire.Destinations;
 
 import java.time.Duration;
 import java.util.Collection;
@@ -10,11 +11,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /// Follows the unacknowledged messages of AMQP. The broker returns them to their queues once it
 /// notices that their consumer is gone, and repeats them once such a queue has a consumer.
 final class ReservedMessages {
+    private final Destinations destinations;
     private final Runnable onChange;
 
     // The latest delivery on each connection, and on those whose consumers are gone.
@@ -24,15 +27,28 @@ final class ReservedMessages {
     /// The open connections that have asked for messages.
     private final Set<BrokerCalls> consumers = new LinkedHashSet<>();
 
-    private final Map<String, RedeliveryWindow> windowsByQueue = new LinkedHashMap<>();
+    private final Map<QueueKey, RedeliveryWindow> windowsByQueue = new LinkedHashMap<>();
 
-    ReservedMessages(Runnable onChange) {
+    /// A name with a value may belong to one process, like the reply queue `rpc.reply-UUID`, so the
+    /// consumer may return under another name.
+    ///
+    /// @param owner the consumer's host if the name has a value
+    private record QueueKey(String name, Optional<NodeId> owner) {}
+
+    ReservedMessages(Destinations destinations, Runnable onChange) {
+        this.destinations = destinations;
         this.onChange = onChange;
+    }
+
+    private QueueKey keyOf(String queue, BrokerCalls connection) {
+        var name = destinations.nameOf(queue);
+        return new QueueKey(
+                name, name.equals(queue) ? Optional.empty() : Optional.of(connection.client()));
     }
 
     void onSubscription(String queue, BrokerCalls connection) {
         consumers.add(connection);
-        var window = windowsByQueue.get(queue);
+        var window = windowsByQueue.get(keyOf(queue, connection));
         if (window != null && window.resume(false)) {
             onChange.run();
         }
@@ -53,7 +69,7 @@ final class ReservedMessages {
     void onReturned(String queue, BrokerCalls connection) {
         var latest = reserving.get(connection);
         if (latest != null) {
-            open(queue, new RedeliveryWindow(latest, Duration.ZERO));
+            open(keyOf(queue, connection), new RedeliveryWindow(latest, Duration.ZERO));
         }
     }
 
@@ -74,7 +90,14 @@ final class ReservedMessages {
         }
         // The broker may have delivered more since its consumer was struck.
         var struck = Objects.requireNonNullElse(abandoned.remove(connection), latest);
-        connection.reservedQueues().forEach(it -> open(it, RedeliveryWindow.untilResumed(struck)));
+        for (var queue : connection.reservedQueues()) {
+            var key = keyOf(queue, connection);
+            open(
+                    key,
+                    key.owner.isPresent()
+                            ? new RedeliveryWindow(struck, Duration.ZERO)
+                            : RedeliveryWindow.untilResumed(struck));
+        }
         onChange.run();
     }
 
@@ -89,11 +112,12 @@ final class ReservedMessages {
         }
     }
 
-    private void open(String queue, RedeliveryWindow window) {
-        if (consumers.stream().anyMatch(it -> it.isSubscribedTo(queue))) {
+    private void open(QueueKey key, RedeliveryWindow window) {
+        if (consumers.stream()
+                .anyMatch(it -> it.isSubscribedTo(queue -> keyOf(queue, it).equals(key)))) {
             window.resume(false);
         }
-        windowsByQueue.put(queue, window);
+        windowsByQueue.put(key, window);
         onChange.run();
     }
 

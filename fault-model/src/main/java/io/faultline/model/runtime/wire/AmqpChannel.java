@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
@@ -312,8 +313,8 @@ final class AmqpChannel {
         return queues;
     }
 
-    boolean isSubscribedTo(String queue) {
-        return !isClosed && subscriptions.containsValue(queue);
+    boolean isSubscribedTo(Predicate<String> queue) {
+        return !isClosed && subscriptions.values().stream().anyMatch(queue);
     }
 
     void close() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// Splits AMQP 0-9-1 into the frames of its channels (section 4.2 of the specification).
 final class AmqpReader implements BrokerReader.Protocol {
@@ -107,7 +108,7 @@ final class AmqpReader implements BrokerReader.Protocol {
                 .toList();
     }
 
-    boolean isSubscribedTo(String queue) {
+    boolean isSubscribedTo(Predicate<String> queue) {
         return channels.values().stream().anyMatch(it -> it.isSubscribedTo(queue));
     }
 

@@ -4,6 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Reads both directions of a connection, if it turns out to lead to a message broker.
 public final class BrokerReader {
@@ -120,7 +121,7 @@ public final class BrokerReader {
                 : List.of();
     }
 
-    public boolean isSubscribedTo(String queue) {
+    public boolean isSubscribedTo(Predicate<String> queue) {
         return protocol instanceof AmqpReader amqp && amqp.isSubscribedTo(queue);
     }
 

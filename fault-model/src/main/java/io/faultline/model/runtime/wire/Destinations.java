@@ -35,7 +35,7 @@ public final class Destinations {
     private final Map<StreamMessage.Consumer, ConsumerPolicy> policies = new HashMap<>();
 
     /// The name with `*` for each variable part of its tokens, which dots separate.
-    String nameOf(String destination) {
+    public String nameOf(String destination) {
         var name = new StringBuilder();
         for (var token : destination.split("\\.", -1)) {
             var constant = withoutValue(token);

@@ -116,9 +116,29 @@ class RedeliveriesTest {
         broker.assertAwaitedFor(6, ORDERS);
     }
 
+    @Test
+    void aConsumerMayReturnToAQueueWithAnotherGeneratedName() {
+        replayWithQueue("first", "r-1234", AMQP_DELIVERED);
+        broker.crash(CONSUMER, 1);
+        broker.close("first", BROKER);
+        broker.assertAwaitedFor(66, "deliver r-*");
+
+        replayWithQueue("second", "r-5678", AMQP_SUBSCRIBED);
+        broker.assertAwaitedFor(6, "deliver r-*");
+    }
+
+    /// @param queue as long as the recorded name
+    private void replayWithQueue(String connection, String queue, int lastLine) {
+        for (var write : RecordedWrite.in(AMQP).subList(0, lastLine)) {
+            var text = new String(write.bytes(), ISO_8859_1).replace("orders", queue);
+            broker.deliver(
+                    new RecordedWrite(connection, write.isByClient(), text.getBytes(ISO_8859_1)));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {CONSUMER, BROKER})
-    void soAreThoseOfALiveConsumerWhoseConnectionEnds(int closingEnd) {
+    void messagesOfALiveConsumerAreAwaitedIfItsConnectionEnds(int closingEnd) {
         replayUntil(AMQP, AMQP_DELIVERED);
         broker.assertNothingAwaited();
 
