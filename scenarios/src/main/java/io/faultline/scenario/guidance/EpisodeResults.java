@@ -23,7 +23,7 @@ public record EpisodeResults(
     /// @param provoker otherwise the trial after which it was first sent
     /// @param atFirstStart its number according to [StartWrites]. Present if the run without faults
     ///   sent it as part of a start, and in a run that struck the first start
-    /// @param copiesAtFirstStart how many of these are known to have the bytes of another
+    /// @param startContent that of these writes
     /// @param message present if it goes to or comes from a broker
     /// @param insertion present if all its occurrences had the same
     public record SeenCall(
@@ -33,7 +33,7 @@ public record EpisodeResults(
             boolean isSteady,
             Optional<Trial> provoker,
             Optional<Integer> atFirstStart,
-            Optional<Integer> copiesAtFirstStart,
+            Optional<StartContent> startContent,
             Optional<BrokerMessage> message,
             Optional<Insertion> insertion) {
         public SeenCall(
@@ -63,7 +63,8 @@ public record EpisodeResults(
                     steady,
                     provoker.or(later::provoker).filter(_ -> !steady),
                     sum(atFirstStart, later.atFirstStart),
-                    sum(copiesAtFirstStart, later.copiesAtFirstStart),
+                    Stream.concat(startContent.stream(), later.startContent.stream())
+                            .reduce(StartContent::plus),
                     hasReply() ? message : later.message,
                     insertion.filter(it -> later.insertion.equals(Optional.of(it))));
         }

@@ -41,10 +41,13 @@ final class FirstStartCheck {
             int wanted = write.atFirstStart().orElseThrow();
             var struck = Optional.ofNullable(seen.get(route));
             int actual = struck.flatMap(SeenCall::atFirstStart).orElse(0);
-            // A repeated write and a skipped one cancel in the count.
-            boolean hasNewCopy =
-                    struck.flatMap(SeenCall::copiesAtFirstStart).orElse(0) > 0
-                            && write.copiesAtFirstStart().equals(Optional.of(0));
+            var content = struck.flatMap(SeenCall::startContent).orElse(StartContent.NONE);
+            var original = write.startContent().orElse(StartContent.NONE);
+            // A repeated write and a skipped one cancel in the count. The copy may have other
+            // bytes, such as a timestamp.
+            boolean hasNewCopy = content.copies() > 0 && original.copies() == 0;
+            boolean mayHaveCopy =
+                    content.isResumed() && content.checksumSum() != original.checksumSum();
             var kind = WriteKind.of(route.call(), write.insertion());
             // The number of a call that is sent during chaos too can vary.
             boolean isExact = write.count() == 0;
@@ -55,10 +58,13 @@ final class FirstStartCheck {
                         attempts,
                         kills.stream().limit(1).toList(),
                         describe(route, kind, actual, wanted).filter(_ -> isExact));
-            } else if ((actual > wanted || hasNewCopy)
+            } else if ((actual > wanted || hasNewCopy || mayHaveCopy)
                     && (kind == WriteKind.INSERT || kind == WriteKind.APPEND)) {
                 boolean isDuplicate =
-                        isExact && write.insertion().isPresent() && !hasRemoval(route, results);
+                        (actual > wanted || hasNewCopy)
+                                && isExact
+                                && write.insertion().isPresent()
+                                && !hasRemoval(route, results);
                 mark(
                         attempts,
                         killsAt(routes.subList(i, routes.size()), route.from(), results),

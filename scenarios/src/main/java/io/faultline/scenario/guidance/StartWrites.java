@@ -5,6 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.history.CallRepeated;
 import io.faultline.model.history.Insertion;
+import io.faultline.model.history.WriteChecksum;
 import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.model.observation.CallObserved.CallAnswered;
@@ -22,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Counts the writes of the first start, so that a run with restarts has the same numbers as one
 /// without if it has written the same data. An insert counts once it is committed, and a write that
@@ -30,7 +33,7 @@ import java.util.stream.Collectors;
 final class StartWrites {
     private final Trace trace;
 
-    // These are looked up, never iterated.
+    // No result depends on the order of these.
     private final Set<String> listening = new HashSet<>();
     private final Set<String> serving = new HashSet<>();
     private final Set<Integer> repetitions = new HashSet<>();
@@ -43,6 +46,12 @@ final class StartWrites {
 
     /// The inserts that look committed, but get a commit: MySQL needs no `BEGIN`.
     private final Set<Route> silentTransactions = new HashSet<>();
+
+    /// By program, the trace indexes of its starts.
+    private final Map<String, List<Integer>> starts = new HashMap<>();
+
+    /// The trace indexes of the inserts that failed, as a copy does on a unique key.
+    private final Map<Route, List<Integer>> refusals = new HashMap<>();
 
     private static final class Write {
         private final CallObserved call;
@@ -77,6 +86,8 @@ final class StartWrites {
                     settleAutocommitted(entry.actor());
                 }
                 case ProgramStarted _ -> {
+                    starts.computeIfAbsent(entry.actor(), _ -> new ArrayList<>())
+                            .add(entry.index());
                     listening.remove(entry.actor());
                     serving.remove(entry.actor());
                     open.remove(entry.actor());
@@ -105,12 +116,46 @@ final class StartWrites {
                                 it -> Annotation.at(trace, it.request, CallRepeated.class).stream())
                         .filter(it -> requests.contains(it.entry()))
                         .count();
+        long checksumSum =
+                counted.stream()
+                        .flatMap(it ->
+                                Annotation.at(trace, it.request, WriteChecksum.class).stream())
+                        .mapToLong(WriteChecksum::value)
+                        .sum();
         return RecordCopier.in(
                 call,
                 "atFirstStart",
                 Optional.of(counted.size()),
-                "copiesAtFirstStart",
-                Optional.of((int) copies));
+                "startContent",
+                Optional.of(
+                        new StartContent(
+                                (int) copies, checksumSum, isResumed(call.route(), counted))));
+    }
+
+    /// Whether a restart lies between two of the writes, and nothing shows that it found its place.
+    private boolean isResumed(Route route, List<Write> counted) {
+        var restarts = starts.getOrDefault(route.from(), List.of());
+        for (int i = 1; i < counted.size(); i++) {
+            int before = counted.get(i - 1).request;
+            int after = counted.get(i).request;
+            Predicate<Integer> isBetween = it -> before < it && it < after;
+            if (restarts.stream().anyMatch(isBetween)
+                    && refusals.getOrDefault(route, List.of()).stream().noneMatch(isBetween)
+                    && singleWritesOf(route.from()).noneMatch(isBetween)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// The requests that a program sends only once, such as the statement of a migration that the
+    /// next row of its history table records.
+    private Stream<Integer> singleWritesOf(String program) {
+        return writes.keySet().stream()
+                .filter(it -> it.from().equals(program))
+                .map(this::countedOf)
+                .filter(it -> it.size() == 1 && it.getFirst().call.access() != Access.READ)
+                .map(it -> it.getFirst().request);
     }
 
     /// Of a call that is part of the regular work, only those count that a server sends before it
@@ -147,6 +192,7 @@ final class StartWrites {
                         ? unansweredOf(call).remove()
                         : index;
         if (call.error()) {
+            refusals.computeIfAbsent(Route.of(call), _ -> new ArrayList<>()).add(request);
             return;
         }
         var caller = call.from().name();

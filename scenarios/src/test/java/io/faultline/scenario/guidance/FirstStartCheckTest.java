@@ -8,6 +8,8 @@ import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.CallRepeated;
 import io.faultline.model.history.Insertion;
+import io.faultline.model.history.WriteChecksum;
+import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.CallObserved.CallSent;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// A kill during the first start holds only if the restart ends with the same initial data.
 class FirstStartCheckTest {
@@ -32,11 +35,14 @@ class FirstStartCheckTest {
     private static final int LATE_MILLIS = 5000;
 
     /// The steps of `app`, in which `write` succeeds, `refused` fails, and `copy` has the bytes of
-    /// the first write. After `serve`, the writes are part of its regular work.
+    /// the first write. `other` has bytes that no other run has, and `migrate` is a write of
+    /// another kind. After `serve`, the writes are part of its regular work.
     private static SeenCall count(String name, String steps) {
         var builder = new TraceBuilder().by("app", 0, new ProgramStarted(1));
         int time = 0;
         int copy = 0;
+        int written = 0;
+        var checksums = new TreeMap<Integer, Integer>();
         var access = Access.WRITE;
         for (var step : steps.split(" ")) {
             time++;
@@ -50,7 +56,16 @@ class FirstStartCheckTest {
                             new PortOpened(80),
                             new CallSent(new NodeId("user"), APP, "POST /", Access.WRITE));
                 }
-                case "write", "refused", "copy" -> {
+                case "migrate" ->
+                        builder.by("app", time, new CallSent(APP, DB, "ALTER TABLE a", access));
+                case "write", "refused", "copy", "other" -> {
+                    int checksum =
+                            switch (step) {
+                                case "write" -> ++written;
+                                case "other" -> 100 + time;
+                                default -> 1;
+                            };
+                    checksums.put(builder.build().size(), checksum);
                     builder.by(
                             "app",
                             time,
@@ -65,6 +80,8 @@ class FirstStartCheckTest {
             }
         }
         var trace = builder.build();
+        checksums.forEach((index, it) ->
+                new Annotation<>(trace.get(index), new WriteChecksum(it)).attachTo(trace));
         if (copy > 0) {
             new Annotation<>(trace.only(CallSent.class).iterator().next(), new CallRepeated(copy))
                     .attachTo(trace);
@@ -78,7 +95,9 @@ class FirstStartCheckTest {
                                         Insertion.CONDITIONAL)
                                 .get(name));
         for (var entry : trace.only(CallSent.class, CallAnswered.class)) {
-            insertion.ifPresent(it -> new Annotation<>(entry, it).attachTo(trace));
+            if (((CallObserved) entry.what()).call().equals(name)) {
+                insertion.ifPresent(it -> new Annotation<>(entry, it).attachTo(trace));
+            }
         }
         var route = new Route("app", "db", name);
 
@@ -111,6 +130,11 @@ class FirstStartCheckTest {
                     INSERT INTO plain,  write write,         write kill write write,                    stalled
                     INSERT INTO plain,  write write,         write kill write,                          held
                     INSERT INTO plain,  write write,         write kill copy,                           stalled
+                    INSERT INTO plain,  write write,         write kill other,                          uncompared
+                    INSERT INTO plain,  write write,         other kill refused other,                  held
+                    INSERT INTO plain,  write write,         kill other other,                          held
+                    INSERT INTO plain,  write migrate write, other kill migrate other,                  held
+                    INSERT INTO plain,  write copy write,    write kill copy copy,                      uncompared
                     INSERT INTO plain,  write copy,          write kill copy,                           held
                     INSERT INTO plain,  write write,         refused kill copy write,                   held
                     INSERT INTO plain,  BEGIN write write COMMIT, BEGIN write kill BEGIN copy write COMMIT, held

@@ -10,6 +10,7 @@ import io.faultline.model.history.CallDisrupted;
 import io.faultline.model.history.CallDisrupted.Fate;
 import io.faultline.model.history.CallRepeated;
 import io.faultline.model.history.Insertion;
+import io.faultline.model.history.WriteChecksum;
 import io.faultline.model.network.Flow;
 import io.faultline.model.observation.CallObserved;
 import io.faultline.model.runtime.wire.CallReader;
@@ -265,6 +266,9 @@ public final class CallLog {
     void recordContent(List<Trace.Entry> entries, long checksum) {
         var call = (CallObserved) entries.getFirst().what();
         int index = entries.getFirst().index();
+        if (call.access() != CallObserved.Access.READ) {
+            new Annotation<>(entries.getFirst(), new WriteChecksum(checksum)).attachTo(trace);
+        }
         var content = new Content(call.from(), call.call(), checksum);
         var first = firstCalls.putIfAbsent(content, entries);
         if (first != null) {
