@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Finds the calls that may have changed something left out without naming it, through a trigger, a
 /// cascade, a function or a script.
@@ -82,7 +83,8 @@ final class HiddenWriters {
         }
         if (call.isRead()) {
             return mayCallFunction(call)
-                    && routines.get().mayQueryWrite(call.kind().name(), target);
+                    && Stream.concat(Stream.of(call.kind().name()), call.functions().stream())
+                            .anyMatch(it -> routines.get().mayQueryWrite(it, target));
         }
         return call.texts().stream().anyMatch(it -> routines.get().mayChangeWrite(it, target));
     }
@@ -95,9 +97,9 @@ final class HiddenWriters {
                 || BULK_COMMANDS.contains(name) && command.length() >= ServedRequest.MAX_TEXT_BYTES;
     }
 
-    /// The name of a query keeps the parentheses of a function.
+    /// The name of a query keeps the parentheses of a function, unless it omits the function.
     private static boolean mayCallFunction(Sent query) {
-        return query.kind().name().contains("(");
+        return query.kind().name().contains("(") || !query.functions().isEmpty();
     }
 
     /// The changes of left-out tables and keys that no write accounts for.

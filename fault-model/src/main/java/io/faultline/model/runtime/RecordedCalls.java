@@ -76,7 +76,9 @@ final class RecordedCalls {
                         callees.serviceOf(exchange.to()),
                         exchange.call().name());
         examples.merge(kind, exchange, (known, it) -> mayWrite(known) ? known : it);
-        step.calls().add(new Sent(kind, exchange.call().writes(), !mayWrite(exchange), reach));
+        var call = exchange.call();
+        step.calls()
+                .add(new Sent(kind, call.writes(), call.functions(), !mayWrite(exchange), reach));
     }
 
     boolean isToStore(Exchange exchange) {

@@ -24,7 +24,13 @@ record StepCalls(Set<Sent> calls, Set<Subject> changed) {
     }
 
     /// @param texts the statements or commands with which it writes
-    record Sent(CallKind kind, List<String> texts, boolean isRead, Reach reach) {}
+    /// @param functions those of SQL that the name of its kind omits
+    record Sent(
+            CallKind kind,
+            List<String> texts,
+            List<String> functions,
+            boolean isRead,
+            Reach reach) {}
 
     StepCalls() {
         this(new LinkedHashSet<>(), new LinkedHashSet<>());

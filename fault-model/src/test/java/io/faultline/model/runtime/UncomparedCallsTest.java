@@ -11,13 +11,17 @@ import io.faultline.model.history.BrokerMessage;
 import io.faultline.model.history.BrokerMessage.Role;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.model.runtime.net.CallLog.Exchange;
+import io.faultline.model.runtime.wire.CallReader;
 import io.faultline.model.runtime.wire.CallReader.Call;
+import io.faultline.model.runtime.wire.HttpRoutes;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +46,7 @@ class UncomparedCallsTest {
     private final Callees callees = new Callees(settings);
     private final RecordedCalls calls = new RecordedCalls(callees);
 
+    private Set<String> compared = Set.of("orders", "Redis stock");
     private Set<String> leftOut = Set.of("fees");
     private Set<String> unread = Set.of();
     private Optional<List<Routine>> routines = Optional.of(List.of());
@@ -116,11 +121,7 @@ class UncomparedCallsTest {
     private List<String> uncompared(String... unreadServices) {
         var targets =
                 new UncomparedCalls.Targets(
-                        Set.of("orders", "Redis stock"),
-                        leftOut,
-                        unread,
-                        Set.of(unreadServices),
-                        routines);
+                        compared, leftOut, unread, Set.of(unreadServices), routines);
         return new UncomparedCalls(settings, callees, calls, targets)
                 .find().stream().map(CallKind::name).toList();
     }
@@ -247,6 +248,32 @@ class UncomparedCallsTest {
         assertThat(uncompared())
                 .filteredOn(it -> !ORDER.equals(it))
                 .containsExactlyInAnyOrder(FEE, "SELECT charge (?)", "POST /buy");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "select charge(id) from orders, SELECT FROM orders, true",
+        "select total(id) from orders, SELECT FROM orders, false",
+        "insert into notes values (charge(1)), INSERT INTO notes, true",
+        "insert into notes values (total(1)), INSERT INTO notes, false"
+    })
+    void aFunctionCountsAlthoughTheNameOfItsStatementOmitsIt(
+            String sql, String name, boolean isWriter) {
+        defineTriggerOnOrders("return new");
+        compared = Set.of("notes");
+        var reader = new CallReader(5432, new HttpRoutes());
+        reader.readRequests(ByteBuffer.allocate(9).putInt(9).putInt(3 << 16).array()); // start-up
+        var text = (sql + "\0").getBytes(StandardCharsets.UTF_8);
+        var query =
+                ByteBuffer.allocate(5 + text.length)
+                        .put((byte) 'Q')
+                        .putInt(4 + text.length)
+                        .put(text);
+        send("api", "db", reader.readRequests(query.array()).getFirst());
+        write("api", FEE);
+        endStep("notes", "fees");
+
+        assertThat(uncompared().contains(name)).isEqualTo(isWriter);
     }
 
     @Test

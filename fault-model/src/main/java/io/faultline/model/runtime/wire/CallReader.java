@@ -38,20 +38,22 @@ public final class CallReader {
     /// @param httpMethod empty for any other protocol than HTTP/1
     /// @param message present if it goes to or comes from a message broker
     /// @param writes the SQL statements or whole commands of Redis that it executes or commits
+    /// @param functions those of SQL that its name omits
     public record Call(
             String name,
             Access access,
             Optional<String> httpMethod,
             Optional<BrokerMessage> message,
             List<String> writes,
-            Optional<Insertion> insertion) {
+            Optional<Insertion> insertion,
+            List<String> functions) {
         public Call(
                 String name,
                 Access access,
                 Optional<String> httpMethod,
                 Optional<BrokerMessage> message,
                 List<String> writes) {
-            this(name, access, httpMethod, message, writes, Optional.empty());
+            this(name, access, httpMethod, message, writes, Optional.empty(), List.of());
         }
 
         public Call(
@@ -95,7 +97,8 @@ public final class CallReader {
                                 it.httpMethod,
                                 it.message,
                                 it.writes,
-                                it.insertion))
+                                it.insertion,
+                                it.functions))
                 .toList();
     }
 
@@ -130,16 +133,20 @@ public final class CallReader {
             isSql = true;
             var shape = new SqlShape(request.sql().get());
             var name = shape.toString();
+            var functions = shape.omittedFunctions();
+            // The commit stands for the functions of its writes too.
+            var text = functions.isEmpty() ? name : name + " " + String.join(" ", functions);
             var call =
                     transaction.classify(
-                            name.isEmpty() ? "empty query" : name, name, shape.statements());
+                            name.isEmpty() ? "empty query" : name, text, shape.statements());
             return new Call(
                     call.name,
                     call.access,
                     call.httpMethod,
                     call.message,
                     call.writes,
-                    shape.insertion());
+                    shape.insertion(),
+                    functions);
         }
         var words = request.text().split(" ", 3);
         var verb = words[0].toUpperCase(Locale.ROOT);

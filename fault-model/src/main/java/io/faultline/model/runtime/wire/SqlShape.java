@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// An SQL statement without its values, comments and lists of columns. It only looks at tokens, so
@@ -122,6 +121,22 @@ final class SqlShape {
         return found;
     }
 
+    /// The functions that it may call, and that [#toString] omits with the columns and values.
+    List<String> omittedFunctions() {
+        var shown = shownTokens();
+        var functions = new ArrayList<String>();
+        for (int i = 1; i < tokens.size(); i++) {
+            var word = tokens.get(i - 1);
+            if ("(".equals(tokens.get(i))
+                    && Character.isJavaIdentifierStart(word.charAt(0))
+                    && !KEYWORDS.contains(word)
+                    && !shown.contains(word)) {
+                functions.add(word);
+            }
+        }
+        return functions;
+    }
+
     /// A rollback to a savepoint ends no transaction, and `START REPLICA` begins none.
     private static Action actionOf(List<String> words) {
         return switch (words.getFirst()) {
@@ -173,8 +188,7 @@ final class SqlShape {
                 .equals(List.of(last));
     }
 
-    @Override
-    public String toString() {
+    private List<String> shownTokens() {
         var shown = new ArrayList<>(tokens);
         if (endsWith(";")) {
             shown.removeLast();
@@ -185,7 +199,12 @@ final class SqlShape {
         boolean hasColumns = List.of("INSERT", "REPLACE", "CREATE").contains(verb());
         return shown.stream()
                 .takeWhile(it -> !hasColumns || !List.of("(", "VALUES").contains(it))
-                .collect(Collectors.joining(" "))
+                .toList();
+    }
+
+    @Override
+    public String toString() {
+        return String.join(" ", shownTokens())
                 .replace("( ", "(")
                 .replace(" )", ")")
                 .replace(" ,", ",");
