@@ -29,6 +29,7 @@
     <module>scenarios/guest</module>
     <module>scenarios/toolchain</module>
     <module>scenarios</module>
+    <module>scenarios/entities</module>
     <module>scenarios/distribution</module>
     <module>scenarios/distribution/renamed/simulation-kernel</module>
     <module>scenarios/distribution/renamed/fault-model</module>

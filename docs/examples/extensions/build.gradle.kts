@@ -10,7 +10,7 @@ repositories {
 java { toolchain { languageVersion = JavaLanguageVersion.of(25) } }
 
 dependencies {
-    implementation("io.faultline:faultline-scenarios:$faultline")
+    implementation("io.faultline:faultline-entities:$faultline")
     annotationProcessor("io.faultline:faultline-weaver:$faultline")
     testImplementation("org.junit.jupiter:junit-jupiter:5.14.4")
     testImplementation("org.assertj:assertj-core:3.27.7")

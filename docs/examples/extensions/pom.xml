@@ -14,7 +14,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.faultline</groupId><artifactId>faultline-scenarios</artifactId><version>${faultline.version}</version></dependency>
+    <dependency><groupId>io.faultline</groupId><artifactId>faultline-entities</artifactId><version>${faultline.version}</version></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.14.4</version><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope></dependency>
   </dependencies>

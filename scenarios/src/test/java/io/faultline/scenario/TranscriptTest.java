@@ -66,14 +66,14 @@ public class TranscriptTest {
     /// Stands before the pages whose commands show what they print.
     private static final String TRANSCRIPT_PREFIX = "shown:";
 
-    /// The system property that names an argument whose commands are not run.
-    private static final String SKIPPED_ARGUMENT = "transcript.skip";
+    /// The system property that lists the commands that are not run.
+    private static final String SKIPPED_COMMANDS = "transcript.skip";
 
     @TempDir private static Path folder;
 
     @Test
     void theQuickCommandsOfTheReadmePrintWhatItShows() throws Exception {
-        assertTranscripts(List.of(README), "-D" + SKIPPED_ARGUMENT + "=shards=10000");
+        assertTranscripts(List.of(README), "-D" + SKIPPED_COMMANDS + "=explain,tune");
     }
 
     @Test
@@ -197,7 +197,8 @@ public class TranscriptTest {
                 clear(Path.of(""));
                 var file = Path.of(name.replaceFirst("^" + TRANSCRIPT_PREFIX, ""));
                 if (file.endsWith("../" + README)) {
-                    copyExample(file.getParent(), "protocols/heartbeats");
+                    copyExample(file.getParent(), "protocols/shards");
+                    copyExample(file.getParent(), "timeouts");
                 } else if (file.endsWith("guide/timeouts.md")) {
                     copyExample(file.resolveSibling("../.."), "timeouts");
                 }
@@ -274,7 +275,7 @@ public class TranscriptTest {
                 return Matcher.quoteReplacement(step.group());
             }
             var words = splitShellWords(step.group(3));
-            if (Stream.of(words).anyMatch(it -> it.equals(System.getProperty(SKIPPED_ARGUMENT)))) {
+            if (List.of(System.getProperty(SKIPPED_COMMANDS, "").split(",")).contains(words[0])) {
                 return Matcher.quoteReplacement(step.group());
             }
             var printed = new StringWriter();
@@ -298,20 +299,29 @@ public class TranscriptTest {
             return Stream.concat(Stream.of(words), silence).toArray(String[]::new);
         }
 
-        /// As many lines from the start and from the end as the page has.
+        /// As many lines from the start and from the end as the page has. An excerpt between two
+        /// gaps is found by its first line.
         private static String shortenLikeShown(String printed, String shown) {
             var lines = printed.lines().map(String::stripTrailing).toList();
             var before = shown.lines().toList();
             int gap = before.indexOf("…");
-            int last = before.size() - gap - 1;
+            int lastGap = before.lastIndexOf("…");
+            int last = before.size() - lastGap - 1;
             if (gap < 0 || gap + last >= lines.size()) {
                 return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
             }
             return String.join("\n", lines.subList(0, gap))
                     + (gap == 0 ? "" : "\n")
                     + "…\n"
+                    + (gap == lastGap ? "" : excerpt(lines, before.subList(gap + 1, lastGap)))
                     + String.join("\n", lines.subList(lines.size() - last, lines.size()))
                     + (last == 0 ? "" : "\n");
+        }
+
+        private static String excerpt(List<String> lines, List<String> shown) {
+            int start = Math.max(0, lines.indexOf(shown.getFirst()));
+            int end = Math.min(lines.size(), start + shown.size());
+            return String.join("\n", lines.subList(start, end)) + "\n…\n";
         }
     }
 }

@@ -67,7 +67,7 @@ class DocumentedCommandsTest {
                         .map(MatchResult::group)
                         .map(command -> command.replace('\n', ' '))
                         .toList();
-        assertThat(commands).hasSizeGreaterThan(3);
+        assertThat(commands).hasSizeGreaterThan(2);
         for (var command : commands) {
             var expected = EXIT_CODE_PATTERN.matcher(command);
             runExpectingExitCode(

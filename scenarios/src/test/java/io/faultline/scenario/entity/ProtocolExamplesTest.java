@@ -38,13 +38,14 @@ import java.util.stream.LongStream;
 /// The protocols under `docs/examples/protocols` behave as the manual says.
 class ProtocolExamplesTest {
     @Test
-    void theReadmeShowsTheHeartbeatsWhichOnlyTheCrashBreaks() throws IOException {
-        var folder = EntityRuns.EXAMPLES.resolve("heartbeats");
-        assertThat(Files.readString(Path.of("../README.md")))
-                .contains(
-                        Files.readString(folder.resolve("Heartbeats.java")),
-                        Files.readString(folder.resolve("heartbeats.yaml"))
-                                .split("name: heartbeats")[1]);
+    void theReadmeShowsLinesOfTheShards() throws IOException {
+        var shown = Files.readString(Path.of("../README.md")).split("```(java)?\n")[3];
+        assertThat(Files.readString(EntityRuns.EXAMPLES.resolve("shards/Shards.java")))
+                .containsSubsequence(shown.indent(4).replaceAll("(?m)^ +$", "").split(" *…\n"));
+    }
+
+    @Test
+    void onlyTheCrashBreaksTheHeartbeats() {
         assertThat(example("heartbeats").run().result().verdict().exitCode()).isEqualTo(3);
         example("heartbeats").with("faults", "[]").run().mustHold();
     }

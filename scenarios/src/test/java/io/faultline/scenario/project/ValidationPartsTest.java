@@ -35,6 +35,7 @@ class ValidationPartsTest {
                     "scenarios/guest",
                     "scenarios/toolchain",
                     "scenarios",
+                    "scenarios/entities",
                     "scenarios/distribution",
                     "docs/examples/libraries");
 
