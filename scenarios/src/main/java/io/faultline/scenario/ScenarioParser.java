@@ -156,6 +156,7 @@ public final class ScenarioParser {
         var version = version(filled);
         var binder = new Binder(problems, inputs, version);
         var preset = Presets.expandPreset(filled, inputs);
+        ProgramLibraries.requireFor(preset, problems);
         var system = version.isNewest() ? withPrograms(preset, inputs) : preset;
         var whole = withRoundTrips(system, inputs, problems);
         var scenario = binder.bind(Scenario.class, ofToday(whole, version), "scenario");

@@ -24,11 +24,6 @@ public final class ScenarioChecks extends ScenarioValidator {
     @Override
     public void checkFileNames() {
         checkApiVersion();
-        if (hasPrograms() && ProgramLibraries.areMissing()) {
-            var first = stringsUnder("programs.").getFirst();
-            problems.add(first.place(), ProgramLibraries.MISSING_MESSAGE);
-            return;
-        }
         Stream.of(
                         new TopologyChecks(bindings, problems),
                         new ProgramChecks(bindings, problems),
