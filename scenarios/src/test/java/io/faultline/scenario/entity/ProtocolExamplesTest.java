@@ -39,7 +39,7 @@ import java.util.stream.LongStream;
 class ProtocolExamplesTest {
     @Test
     void theReadmeShowsLinesOfTheShards() throws IOException {
-        var shown = Files.readString(Path.of("../README.md")).split("```(java)?\n")[3];
+        var shown = Files.readString(Path.of("../README.md")).split("```java\n")[1].split("```")[0];
         assertThat(Files.readString(EntityRuns.EXAMPLES.resolve("shards/Shards.java")))
                 .containsSubsequence(shown.indent(4).replaceAll("(?m)^ +$", "").split(" *…\n"));
     }
