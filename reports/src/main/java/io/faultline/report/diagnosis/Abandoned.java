@@ -42,11 +42,9 @@ import java.util.stream.Stream;
 /// members that monitor each other), or its controller is down too.
 @Definition(
         "shards are down at the end of the run, and nothing alive would recover them\n"
-            + "shards are down when the run ends, and the system has no mechanism that would detect"
-            + " it: no detector, barrier, ghosts or script, and no members that monitor each other."
-            + " Also found if no other shard has taken over their data and every controller is"
-            + " crashed or paused. That is only suspected until a successor, health checks, peers"
-            + " or actors have had their time")
+            + "no detector, barrier, ghosts, script or member would detect it; or no shard has"
+            + " taken over their data, and every controller is crashed or paused. That is only"
+            + " suspected until a successor, health checks, peers or actors have had their time")
 public record Abandoned() implements Diagnosis, GroundTruthBased {
 
     @Override

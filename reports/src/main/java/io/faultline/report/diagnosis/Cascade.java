@@ -43,19 +43,7 @@ import java.util.stream.Stream;
 /// Reliability Engineering* (2016), chapter 22.
 @Definition(
         "failures cause further failures or outages that no fault explains\n"
-            + "at least two shards failed as damage, or damage caused further damage (depth 2). A"
-            + " failure is damage if the shard was overloaded by a recovery, by the requests that"
-            + " it inherited or by a load peak, or if another failure took it down or had it"
-            + " reported. A kill by health checks counts as a failure, and so does answering late"
-            + " for ten times `expect.slo` because of inherited requests. An outage longer than"
-            + " `expect.slo` that a recovery causes is damage too; a pause of all shards counts"
-            + " once. A fault excuses a failure only if it took the shard down, or impaired it"
-            + " within the preceding B in a way that explains the failure. A false positive of a"
-            + " shard that is not overloaded is no damage, but can cause some. For programs: two"
-            + " hosts that no fault has hit, or the last replica of a program, exit, are stopped by"
-            + " their health check, or stop responding, and this adds to the harm of the fault. For"
-            + " entities, a host also fails if it is declared failed because the system has"
-            + " silenced it")
+            + "see `docs/reference/diagnosis-rules.md`")
 public record Cascade() implements Diagnosis {
 
     private static final int LEAST_DEPTH = 2;

@@ -55,14 +55,12 @@ import java.util.stream.Stream;
 /// [SplitBrain].
 @Definition(
         "elections keep failing, or elected leaders keep being lost\n"
-            + "from T until the end of the run, while a majority is actually up, no recovery"
-            + " succeeds and at least ten consecutive elections, spanning more than B, fail or"
-            + " elect a leader that loses its majority within B. Elections that fail while a"
-            + " majority follows a leader do not count. The livelock is over once the last leader"
-            + " has lasted three times the longest interval between elections. Such a series also"
-            + " counts before T, if no fault takes a node down during it and it lasts until a fault"
-            + " begins or ends. It is then only suspected if loss, delay or slowness left no"
-            + " majority unimpaired")
+            + "from T until the end, while a majority is up and follows no leader, no recovery"
+            + " succeeds, and ten consecutive elections over more than B fail or elect a leader"
+            + " that loses its majority within B. It is over once a leader has lasted three times"
+            + " the longest interval between elections. Before T, a series counts if no fault"
+            + " takes a node down and it lasts until a fault begins or ends; it is only suspected"
+            + " if faults left no majority unimpaired")
 public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
 
     private static final int MIN_ELECTIONS = 10;

@@ -43,17 +43,7 @@ import java.util.stream.IntStream;
 /// HotOS 2021, and Huang et al., *Metastable failures in the wild*, OSDI 2022.
 @Definition(
         "all shards are healthy again, but throughput stays low\n"
-            + "after T or between faults, with all shards healthy and no recovery running,"
-            + " completed operations stay below 90 % of the baseline mean, and three standard"
-            + " deviations below that mean, for at least ten seconds. Three consecutive better"
-            + " seconds end the period, and random arrivals must not explain it. If clients have"
-            + " timeouts: the rate of timely responses stays that low until the end of the run or"
-            + " the next fault, and clients send more requests than they get responses. A system"
-            + " that is working off its backlog is not metastable, however long that takes. In a"
-            + " retry storm most responses arrive too late, and the shards need not be considered"
-            + " healthy. For programs: after the last fault or load peak, the share of calls that"
-            + " succeed in time stays below 80 % of the baseline until the load ends, and work"
-            + " sustains that")
+            + "see `docs/reference/diagnosis-rules.md`")
 public record Metastable() implements Diagnosis {
 
     private static final int LEAST_LOW = 10;

@@ -22,10 +22,9 @@ import java.util.List;
 /// them. Outages that overlap in time form one finding.
 @Definition(
         "a shard is unavailable for longer than `expect.slo`\n"
-            + "the data of a shard is not served for longer than `expect.slo`, whether or not a"
-            + " fault hit that shard. If the only cause is a pause for the recovery of other"
-            + " shards, the finding is `standstill` instead. Without clients, an outage is reported"
-            + " only if the scenario names it or changes `slo`")
+            + "its data is not served, whether or not a fault hit it, unless the only cause is a"
+            + " `standstill`. Without clients, it is reported only if the scenario names it or"
+            + " changes `slo`")
 public record Outage() implements Diagnosis {
 
     private static final int MAX_NAMES = 4;

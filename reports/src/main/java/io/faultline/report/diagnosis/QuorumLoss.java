@@ -59,15 +59,8 @@ import java.util.stream.Collectors;
 /// network-partitioning failures in cloud systems*, OSDI 2018.
 @Definition(
         "no majority is actually up and connected\n"
-            + "no strict majority of the shards is actually up and able to exchange messages"
-            + " pairwise; with leader election, it is enough that one shard can exchange messages"
-            + " with the rest of the majority. `transient`: lasts at most B. `prolonged`: lasts"
-            + " longer, or until an operator intervened. `permanent`: only an operator or a new"
-            + " machine can end it, because too few shards remain for a majority. The others are on"
-            + " nodes that were wiped and never replaced, or crashed permanently while no recovery"
-            + " was running. For programs, the shards are the replicas of a program, and"
-            + " `permanent` lasts with a fault until the end of the run. Entities also lose it if"
-            + " they state so, or declare too many replicas failed")
+            + "see `docs/reference/diagnosis-rules.md`. The event `quorum-lost` is only what the"
+            + " controller believes")
 public record QuorumLoss() implements Diagnosis {
 
     static final String TRANSIENT = "transient";

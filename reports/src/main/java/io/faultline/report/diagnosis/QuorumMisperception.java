@@ -41,9 +41,8 @@ import java.util.function.Consumer;
 /// (*An analysis of network-partitioning failures in cloud systems*, OSDI 2018).
 @Definition(
         "the coordinator acts without a majority, or refuses to act although there is one\n"
-            + "`acts`: the coordinator admits or starts recoveries while no majority is actually"
-            + " up. `refuses`: the coordinator sees no quorum for longer than B, although a"
-            + " majority is up and can exchange messages with it")
+            + "`acts`: it admits or starts recoveries while no majority is up. `refuses`: it sees"
+            + " no quorum for longer than B, although it can reach a majority")
 public record QuorumMisperception() implements Diagnosis {
 
     private static final String ACTS = "acts";

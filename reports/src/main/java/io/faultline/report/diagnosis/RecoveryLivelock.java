@@ -36,19 +36,7 @@ import java.util.Optional;
 /// that of the simulators of TigerBeetle and FoundationDB.
 @Definition(
         "recovery is possible but never completes\n"
-            + "checked after T and between faults, while a majority is actually up. `parked`:"
-            + " shards have failed, no recovery is running, and no pending event could change that."
-            + " `spinning`: the same cycle of abstract states repeats three times in a row,"
-            + " spanning more than B, or max(10, max(8, 3 · attempts) · failed shards) attempts,"
-            + " phases and restarts occur over at least W without lasting improvement; shards that"
-            + " a recovery overloaded, or that are still failed, do not raise this limit. If"
-            + " `attempts` is `unlimited` or at least 1000: shards are unhealthy at the end of the"
-            + " run or at the next fault, after 10 timeouts or 100 attempts per failed shard. For"
-            + " programs, `spinning`: from T until the end of the run, a program restarts three"
-            + " times without progress, a step fails five times with a new warning, or hosts take a"
-            + " role five times while no write succeeds. Entities also have it if the same hosts"
-            + " keep being declared failed or recovered, or `parked`, if hosts that are up stay"
-            + " declared failed")
+            + "see `docs/reference/diagnosis-rules.md`")
 public record RecoveryLivelock() implements Diagnosis {
 
     static final String NAME = "recovery-livelock";

@@ -36,10 +36,9 @@ import java.util.Optional;
 /// A member that stops itself while it is cut off, or while most shards are down, acts correctly.
 @Definition(
         "a healthy member stops itself, causing a longer outage than the one it reacted to\n"
-            + "a member stops itself (rejects all operations, pauses or exits) because it was"
-            + " declared failed, saw no quorum or lost its lease, although its shards and a"
-            + " majority are actually up. The member is then unavailable for longer than"
-            + " `expect.slo`, and for longer than it had been unavailable within the preceding B")
+            + "it rejects all operations, pauses or exits because it was declared failed, saw no"
+            + " quorum or lost its lease, although its shards and a majority are up. The outage"
+            + " exceeds `expect.slo`, and its unavailability within the preceding B")
 public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
 
     /// The evidence: the period in which the member had stopped itself.

@@ -24,12 +24,10 @@ import java.util.Set;
 /// passed.
 @Definition(
         "the system recovers slowly, but within twice the recovery bound\n"
-            + "all shards become healthy and stay healthy, but the time from T is longer than D"
-            + " without the after-effects of faults (`resend`, `late messages`, `clocks`) and"
-            + " shorter than W. Not reported for a system that is in a livelock or has flapped"
-            + " within the last B. The time after each earlier disturbance is checked too, until"
-            + " the next fault begins; shards that are still unhealthy then count if the limit has"
-            + " passed. After a recovery that takes longer than W, `never: [slow]` is inconclusive")
+            + "the time from T until all shards stay healthy is longer than D without the"
+            + " after-effects of faults (`resend`, `late messages`, `clocks`), and shorter than W."
+            + " Earlier disturbances are checked too, until the next fault. Not reported in a"
+            + " livelock, or within B of flapping. Beyond W, `never: [slow]` is inconclusive")
 public record Slow() implements Diagnosis {
 
     @Override

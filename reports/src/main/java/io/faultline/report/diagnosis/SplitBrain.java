@@ -49,16 +49,13 @@ import java.util.stream.Stream;
 /// (Kleppmann, *How to do distributed locking*, 2016). Where only one of them acted it is a
 /// [StaleLeader].
 @Definition(
-        "two controllers that cannot reach each other both act as the quorum, or two shards both"
-            + " act as the owner\n"
-            + "`leaders`: two controllers that cannot reach each other both act as the quorum"
-            + " (quorum state 1), and the first still considered its quorum valid when the second"
-            + " acted. With leader election: two leaders are elected in the same term, or two"
-            + " leaders of different terms both have followers and recover shards. `owners`: a"
-            + " cut-off shard serves clients after all its entities were reassigned, and one of the"
-            + " new owners also serves clients. With buckets, no clients are needed: two owners"
-            + " accept writes to the same bucket, either while the old owner is cut off or for more"
-            + " than 1 s")
+        "two controllers that cannot reach each other both act as the quorum, or two shards both act as the owner\n"
+            + "`leaders`: the first still considered its quorum valid when the second acted. With"
+            + " leader election: two leaders are elected in the same term, or two of different"
+            + " terms both have followers and recover shards. `owners`: a cut-off shard serves"
+            + " clients after all its entities were reassigned, and so does a new owner. With"
+            + " buckets: two owners accept writes to the same bucket, while the old one is cut off"
+            + " or for more than 1 s")
 public record SplitBrain() implements Diagnosis, GroundTruthBased {
 
     static final String LEADERS = "leaders";

@@ -32,11 +32,10 @@ import java.util.Optional;
 /// given to others, none of whom has served any since.
 @Definition(
         "a leader or owner has been replaced but still considers itself in charge\n"
-            + "`leader`: of two controllers that cannot reach each other, one has acted as the"
-            + " quorum, and the other still considers its own quorum valid but does nothing. With"
-            + " leader election: a member remains leader for longer than `expect.slo` after another"
-            + " member was elected or its lease expired. `owner`: a cut-off shard serves clients"
-            + " after its entities were reassigned, but no new owner has served clients")
+            + "`leader`: as `split-brain`, but the first controller does nothing. With leader"
+            + " election: a member remains leader for longer than `expect.slo` after another was"
+            + " elected or its lease expired. `owner`: as `split-brain`, but no new owner has"
+            + " served clients")
 public record StaleLeader() implements Diagnosis, GroundTruthBased {
 
     static final String LEADER = "leader";

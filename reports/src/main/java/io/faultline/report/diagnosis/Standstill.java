@@ -25,8 +25,7 @@ import java.util.TreeSet;
 /// failed.
 @Definition(
         "healthy shards are paused while other shards are recovered\n"
-                + "shards that are up and considered healthy are paused for longer"
-                + " than `expect.slo` while other shards are recovered")
+            + "the pause lasts longer than `expect.slo`")
 public record Standstill() implements Diagnosis {
 
     /// The evidence: the shards that were paused.

@@ -31,8 +31,7 @@ import java.util.TreeMap;
 /// after all attempts had failed had its share.
 @Definition(
         "one shard is never recovered while other shards are\n"
-                + "with no fault on it, while a majority is actually up, a failed shard enters"
-                + " no recovery phase for W, although other shards are recovered during that time")
+            + "with no fault on it, and while a majority is up, it enters no recovery phase for W")
 public record Starvation() implements Diagnosis {
 
     @Override

@@ -165,7 +165,9 @@ public final class ReferencePages {
                                 .toList()),
                 new ReferenceSection(
                         "occurrences",
-                        "Use these, or [diagnoses](diagnoses.md), in `never` and `sometimes`.",
+                        "Use these, or [diagnoses](diagnoses.md), in `never` and"
+                            + " `sometimes`. `quorum-lost` is the controller's view, and the"
+                            + " diagnosis `quorum-loss` the ground truth.",
                         List.of("Name", "Occurs when"),
                         Arrays.stream(Occurrence.values())
                                 .map(it ->
@@ -192,17 +194,15 @@ public final class ReferencePages {
         return List.of(
                 new ReferenceSection(
                         "diagnoses",
-                        "T is the time of the last disturbance: the end of a fault, a crash or"
-                            + " restart caused by a fault, or a scripted action. Faults that have"
-                            + " no effect or are negligible (`docs/reference/impact.md`) do not"
-                            + " count. B is the sum of all configured delays on the slowest path to"
-                            + " recover six failed shards, or half of the shards if that is fewer."
-                            + " D is the same sum for the most shards that the faults put out of"
-                            + " service at once, and at least B. W is 2 · D. None of them grows"
-                            + " with the size of the system. The time before a fault is judged"
-                            + " without it: the fault raises no earlier bound and excuses no"
-                            + " earlier failure. If a run ends unhealthy before a diagnosis has had"
-                            + " its time, the check is inconclusive.",
+                        "`cascade`, `quorum-loss`, `recovery-livelock` and `metastable`"
+                            + " apply to every system, and the others only to models. T is the"
+                            + " time of the last disturbance: the end of a fault, the start of an"
+                            + " endless one, a crash or restart that a fault causes, or a scripted"
+                            + " action. B is the sum of the configured delays on the slowest path"
+                            + " to recover six shards, or half of the shards if that is fewer. D"
+                            + " is that sum for the most shards that the faults put out of service"
+                            + " at once, and at least B. W is 2 · D. The time before a fault is"
+                            + " judged without that fault.",
                         List.of("Name", "Subtypes", "Concerns", "Definition"),
                         Diagnosis.all().stream()
                                 .map(it ->
