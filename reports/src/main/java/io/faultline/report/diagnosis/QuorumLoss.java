@@ -59,8 +59,7 @@ import java.util.stream.Collectors;
 /// network-partitioning failures in cloud systems*, OSDI 2018.
 @Definition(
         "no majority is actually up and connected\n"
-            + "see `docs/reference/diagnosis-rules.md`. The event `quorum-lost` is only what the"
-            + " controller believes")
+            + "see `docs/reference/diagnosis-rules.md`")
 public record QuorumLoss() implements Diagnosis {
 
     static final String TRANSIENT = "transient";

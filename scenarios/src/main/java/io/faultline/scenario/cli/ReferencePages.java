@@ -165,9 +165,7 @@ public final class ReferencePages {
                                 .toList()),
                 new ReferenceSection(
                         "occurrences",
-                        "Use these, or [diagnoses](diagnoses.md), in `never` and"
-                            + " `sometimes`. `quorum-lost` is the controller's view, and the"
-                            + " diagnosis `quorum-loss` the ground truth.",
+                        "Use these, or [diagnoses](diagnoses.md), in `never` and `sometimes`.",
                         List.of("Name", "Occurs when"),
                         Arrays.stream(Occurrence.values())
                                 .map(it ->
@@ -195,7 +193,7 @@ public final class ReferencePages {
                 new ReferenceSection(
                         "diagnoses",
                         "`cascade`, `quorum-loss`, `recovery-livelock` and `metastable`"
-                            + " apply to every system, and the others only to models. T is the"
+                            + " apply to [every system](diagnosis-rules.md), and the others only to models. T is the"
                             + " time of the last disturbance: the end of a fault, the start of an"
                             + " endless one, a crash or restart that a fault causes, or a scripted"
                             + " action. B is the sum of the configured delays on the slowest path"
