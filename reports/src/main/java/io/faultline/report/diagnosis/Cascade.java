@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 /// Reliability Engineering* (2016), chapter 22.
 @Definition(
         "failures cause further failures or outages that no fault explains\n"
-            + "see `docs/reference/diagnosis-rules.md`")
+                + "see `docs/reference/diagnosis-rules.md`")
 public record Cascade() implements Diagnosis {
 
     private static final int LEAST_DEPTH = 2;

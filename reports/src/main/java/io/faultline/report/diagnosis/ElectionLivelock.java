@@ -58,9 +58,9 @@ import java.util.stream.Stream;
             + "from T until the end, while a majority is up and follows no leader, no recovery"
             + " succeeds, and ten consecutive elections over more than B fail or elect a leader"
             + " that loses its majority within B. It is over once a leader has lasted three times"
-            + " the longest interval between elections. Before T, a series counts if no fault"
-            + " takes a node down and it lasts until a fault begins or ends; it is only suspected"
-            + " if faults left no majority unimpaired")
+            + " the longest interval between elections. Before T, a series counts if no fault takes"
+            + " a node down and it lasts until a fault begins or ends; it is only suspected if"
+            + " faults left no majority unimpaired")
 public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
 
     private static final int MIN_ELECTIONS = 10;

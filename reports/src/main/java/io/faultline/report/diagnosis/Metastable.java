@@ -43,7 +43,7 @@ import java.util.stream.IntStream;
 /// HotOS 2021, and Huang et al., *Metastable failures in the wild*, OSDI 2022.
 @Definition(
         "all shards are healthy again, but throughput stays low\n"
-            + "see `docs/reference/diagnosis-rules.md`")
+                + "see `docs/reference/diagnosis-rules.md`")
 public record Metastable() implements Diagnosis {
 
     private static final int LEAST_LOW = 10;

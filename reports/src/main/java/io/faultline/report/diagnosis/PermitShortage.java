@@ -28,7 +28,7 @@ import java.util.Optional;
 /// Recoveries that are deliberately throttled do not count.
 @Definition(
         "recoveries spend longer waiting for a permit than running\n"
-            + "the wait exceeds `expect.slo`. Throttled recoveries do not count")
+                + "the wait exceeds `expect.slo`. Throttled recoveries do not count")
 public record PermitShortage() implements Diagnosis {
 
     /// One recovery's wait for a permit.

@@ -58,8 +58,7 @@ import java.util.stream.Collectors;
 /// which it can then lead. The fault classes are those of Alquraan et al., *An analysis of
 /// network-partitioning failures in cloud systems*, OSDI 2018.
 @Definition(
-        "no majority is actually up and connected\n"
-            + "see `docs/reference/diagnosis-rules.md`")
+        "no majority is actually up and connected\n" + "see `docs/reference/diagnosis-rules.md`")
 public record QuorumLoss() implements Diagnosis {
 
     static final String TRANSIENT = "transient";

@@ -35,8 +35,7 @@ import java.util.Optional;
 /// on Software Engineering 23(5), 1997); a budget of steps after which lack of progress counts is
 /// that of the simulators of TigerBeetle and FoundationDB.
 @Definition(
-        "recovery is possible but never completes\n"
-            + "see `docs/reference/diagnosis-rules.md`")
+        "recovery is possible but never completes\n" + "see `docs/reference/diagnosis-rules.md`")
 public record RecoveryLivelock() implements Diagnosis {
 
     static final String NAME = "recovery-livelock";

@@ -49,7 +49,8 @@ import java.util.stream.Stream;
 /// (Kleppmann, *How to do distributed locking*, 2016). Where only one of them acted it is a
 /// [StaleLeader].
 @Definition(
-        "two controllers that cannot reach each other both act as the quorum, or two shards both act as the owner\n"
+        "two controllers that cannot reach each other both act as the quorum, or two shards both"
+            + " act as the owner\n"
             + "`leaders`: the first still considered its quorum valid when the second acted. With"
             + " leader election: two leaders are elected in the same term, or two of different"
             + " terms both have followers and recover shards. `owners`: a cut-off shard serves"

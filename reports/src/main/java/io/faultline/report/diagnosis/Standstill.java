@@ -25,7 +25,7 @@ import java.util.TreeSet;
 /// failed.
 @Definition(
         "healthy shards are paused while other shards are recovered\n"
-            + "the pause lasts longer than `expect.slo`")
+                + "the pause lasts longer than `expect.slo`")
 public record Standstill() implements Diagnosis {
 
     /// The evidence: the shards that were paused.

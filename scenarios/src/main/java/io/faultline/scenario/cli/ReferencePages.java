@@ -192,15 +192,15 @@ public final class ReferencePages {
         return List.of(
                 new ReferenceSection(
                         "diagnoses",
-                        "`cascade`, `quorum-loss`, `recovery-livelock` and `metastable`"
-                            + " apply to [every system](diagnosis-rules.md), and the others only to models. T is the"
-                            + " time of the last disturbance: the end of a fault, the start of an"
-                            + " endless one, a crash or restart that a fault causes, or a scripted"
-                            + " action. B is the sum of the configured delays on the slowest path"
-                            + " to recover six shards, or half of the shards if that is fewer. D"
-                            + " is that sum for the most shards that the faults put out of service"
-                            + " at once, and at least B. W is 2 · D. The time before a fault is"
-                            + " judged without that fault.",
+                        "`cascade`, `quorum-loss`, `recovery-livelock` and `metastable` apply to"
+                            + " [every system](diagnosis-rules.md), and the others only to models."
+                            + " T is the time of the last disturbance: the end of a fault, the"
+                            + " start of an endless one, a crash or restart that a fault causes, or"
+                            + " a scripted action. B is the sum of the configured delays on the"
+                            + " slowest path to recover six shards, or half of the shards if that"
+                            + " is fewer. D is that sum for the most shards that the faults put out"
+                            + " of service at once, and at least B. W is 2 · D. The time before a"
+                            + " fault is judged without that fault.",
                         List.of("Name", "Subtypes", "Concerns", "Definition"),
                         Diagnosis.all().stream()
                                 .map(it ->
