@@ -51,6 +51,12 @@ record DependencyGraph(
         return cycle.map(path -> Cycle.of(path, transactions.size()).toAnomaly(transactions));
     }
 
+    /// Whether an order of the unread appends is known that snapshot isolation allows.
+    boolean hasSnapshotSchedule() {
+        return unreadAppends.isEmpty()
+                || new SnapshotSchedule(this, snapshotAndCommitArcs()).isFound();
+    }
+
     private DependencyGraph withDependencies(List<Dependency> others) {
         return new DependencyGraph(transactions, nodeCount, others, unreadAppends);
     }
@@ -103,6 +109,10 @@ record DependencyGraph(
     /// Gotsman, *Analysing Snapshot Isolation*, 2016). Here transaction n has the node 2n for its
     /// snapshot and 2n + 1 for its commit, which rw edges enter and only other edges leave.
     private Digraph<Dependency> withoutAdjacentAntiDependencies() {
+        return new Digraph<>(2 * nodeCount, 2 * transactions.size(), snapshotAndCommitArcs());
+    }
+
+    private List<Arc<Dependency>> snapshotAndCommitArcs() {
         var arcs = new ArrayList<Arc<Dependency>>();
         for (var it : dependencies) {
             if (it.is(Relation.RW)) {
@@ -113,7 +123,7 @@ record DependencyGraph(
                 arcs.add(new Arc<>(2 * it.from() + 1, 2 * it.to(), it));
             }
         }
-        return new Digraph<>(2 * nodeCount, 2 * transactions.size(), arcs);
+        return arcs;
     }
 
     /// Under snapshot isolation, two transactions that append to the same list do not overlap. If

@@ -14,6 +14,10 @@ public enum IsolationLevel {
     SERIALIZABLE,
     STRICT_SERIALIZABLE;
 
+    private static final String UNORDERED_APPENDS =
+            "the result depends on the order of appends to '%s' that no read shows; read every list"
+                    + " at the end";
+
     /// For each list, the appends that its last read lacks although they were known to be committed
     /// when that read was invoked. The levels that ignore real time allow this; `at-least-once` and
     /// `strict-serializable` do not.
@@ -40,6 +44,9 @@ public enum IsolationLevel {
             }
             var graph = database.buildDependencyGraph();
             graph.forbiddenCycle(this).ifPresent(anomalies::add);
+            if (this == SNAPSHOT_ISOLATION && anomalies.isEmpty() && !graph.hasSnapshotSchedule()) {
+                gaps.add(UNORDERED_APPENDS.formatted(history.object()));
+            }
             transactions += history.calls().stream().filter(call -> !call.hasNoResponse()).count();
             dependencies += graph.dependencyCount();
             if (!graph.hasReadDependency()) {

@@ -42,39 +42,36 @@ class IsolationOracleTest {
         var falseAlarms = new ArrayList<TransactionHistory>();
         var missed = new ArrayList<TransactionHistory>();
         int invalid = 0;
+        int undecided = 0;
         int fullyRead = 0;
         for (int seed = 0; seed < HISTORY_COUNT; seed++) {
             var history = randomHistory(seed);
             boolean isValid = new IsolationOracle(level).allows(history);
-            if (isValid
-                    != level.check(Transcript.parseHistory(history.toString()))
-                            .anomalies()
-                            .isEmpty()) {
+            var result = level.check(Transcript.parseHistory(history.toString()));
+            if (result.anomalies().isEmpty()
+                    && result.summaryIfNoAnomalies().contains("order of appends")) {
+                undecided++;
+            } else if (isValid != result.anomalies().isEmpty()) {
                 (isValid ? falseAlarms : missed).add(history);
             }
             invalid += isValid ? 0 : 1;
             fullyRead += !isValid && history.isFullyRead() ? 1 : 0;
         }
-        var missedFullyRead = missed.stream().filter(TransactionHistory::isFullyRead).toList();
         if (IS_VALIDATION_RUN) {
             System.out.printf(
-                    "%s: %d valid, %d false alarms; %d invalid, %d missed; %d invalid and fully"
-                            + " read, %d missed%n",
+                    "%s: %d valid, %d false alarms; %d invalid, %d missed; %d undecided%n",
                     level,
                     HISTORY_COUNT - invalid,
                     falseAlarms.size(),
                     invalid,
                     missed.size(),
-                    fullyRead,
-                    missedFullyRead.size());
+                    undecided);
         }
         assertThat(firstFew(falseAlarms)).as("false alarms").isEmpty();
-        assertThat(firstFew(missedFullyRead)).as("missed, with every append read").isEmpty();
-        // Snapshot isolation may depend on the order of unread appends, which is not searched.
-        assertThat(missed.size())
-                .as("missed, such as %s", firstFew(missed))
+        assertThat(firstFew(missed)).as("missed").isEmpty();
+        assertThat(undecided)
                 .isLessThanOrEqualTo(
-                        level == IsolationLevel.SNAPSHOT_ISOLATION ? invalid / 5_000 : 0);
+                        level == IsolationLevel.SNAPSHOT_ISOLATION ? HISTORY_COUNT / 500 : 0);
         assertThat(invalid).isBetween(HISTORY_COUNT / 5, HISTORY_COUNT * 4 / 5);
         assertThat(fullyRead).isBetween(invalid / 5, invalid * 4 / 5);
     }
