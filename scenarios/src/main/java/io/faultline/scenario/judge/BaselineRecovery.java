@@ -1,7 +1,6 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.model.history.Operation;
 import io.faultline.report.baseline.Baseline;
 import io.faultline.report.baseline.Degradation;
 import io.faultline.report.diagnosis.Awaiting;
@@ -20,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,10 +47,6 @@ final class BaselineRecovery {
     /// Fewer successes before the first bad call may be chance.
     private static final int START_CALLS = 10;
 
-    /// A healthy service refuses some of these, even if a short baseline happens to show none.
-    private static final Set<Operation> CONFLICTING =
-            EnumSet.of(Operation.SWAP, Operation.APPEND, Operation.TRANSFER, Operation.TRANSACTION);
-
     private final RunTimeline timeline;
     private final Map<String, DeclaredLoad> declared;
 
@@ -61,6 +55,7 @@ final class BaselineRecovery {
     private final Set<String> clients;
 
     private final List<TimedCall> requests;
+    private final Refusals refusals;
     private final List<Interval> faultFreePeriods;
     private final boolean hasTrigger;
     private final ToLongFunction<Degradation> allowedNanos;
@@ -95,6 +90,7 @@ final class BaselineRecovery {
                                 !declared.containsKey(it.client()) || it.toNanos() <= finalReads)
                         .sorted(Comparator.comparingLong(TimedCall::toNanos))
                         .toList();
+        refusals = new Refusals(requests, mayAlwaysFail);
         var byOperation =
                 requests.stream()
                         .collect(
@@ -166,15 +162,7 @@ final class BaselineRecovery {
     private Optional<Degradation> degradation(List<TimedCall> series, Baseline baseline) {
         return Degradation.in(sample(series), baseline, lastPeriod().from())
                 .filter(it -> isOpenLoop(it.client()) || isPartial(it))
-                .filter(it -> !baseline.countsRefusals() || areRefusalsNew(it));
-    }
-
-    /// The share of refusals varies with conflicts, so they count only if there were none before.
-    private static boolean areRefusalsNew(Degradation degradation) {
-        return degradation.baseline().calls().stream()
-                        .noneMatch(it -> it.ending() == TimedCall.Ending.DECLINED)
-                && (degradation.isSignificant()
-                        || !CONFLICTING.contains(degradation.calls().getFirst().call().kind()));
+                .filter(it -> !baseline.countsRefusals() || refusals.areUnusual(it));
     }
 
     private Interval lastPeriod() {
@@ -282,7 +270,12 @@ final class BaselineRecovery {
                             .formatted(Quantity.time(allowedNanos.applyAsLong(degradation))));
         }
         if (degradation.baseline().countsRefusals()) {
-            return Optional.of("a refusal may be correct; if it is, set expect.progress: off");
+            return Optional.of(
+                    Refusals.lacksBaseline(degradation)
+                            ? "too few calls came before that to tell how often they conflict;"
+                                  + " start the faults later or, if such refusals are normal, set a"
+                                  + " threshold on error.rate"
+                            : "a refusal may be correct; if it is, set expect.progress: off");
         }
         if (!hasTrigger && degradation.badCalls().stream().allMatch(TimedCall::isSuccess)) {
             return Optional.of("latency may grow with the data; if it does, raise expect.slo");

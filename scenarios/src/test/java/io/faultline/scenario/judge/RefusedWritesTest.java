@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.InlineRuns;
 
@@ -15,29 +16,52 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 
 /// How the progress check judges writes that a service refuses after a fault.
 class RefusedWritesTest {
 
-    /// A store in which PUT writes and POST appends. With the argument `true`, it refuses every
-    /// second change after a pause.
+    /// When the store refuses a change.
+    enum Refuses {
+        NEVER,
+        /// Every second one after a pause.
+        AFTER_PAUSE,
+        /// The third one, and every second one after a pause.
+        ONCE_AND_AFTER_PAUSE,
+        /// Every fourth one.
+        REGULARLY,
+        /// One that arrives during another.
+        CONFLICTS
+    }
+
+    /// A store in which PUT writes and POST appends.
     static final class Server {
         private static final long PAUSE_MILLIS = 2500;
+        private static final long CHANGE_MILLIS = 60;
 
-        private final Map<String, String> values = new HashMap<>();
+        private final Map<String, String> values = new ConcurrentHashMap<>();
+        private final Semaphore changing = new Semaphore(1);
+        private Refuses refuses;
         private long lastRequest = System.currentTimeMillis();
         private boolean wasPaused;
         private int changes;
 
         void main(String[] arguments) throws IOException {
+            refuses = Refuses.valueOf(arguments[0]);
             var server = HttpServer.create(new InetSocketAddress(8080), 0);
-            server.createContext("/", it -> respond(it, Boolean.parseBoolean(arguments[0])));
+            if (refuses == Refuses.CONFLICTS) {
+                server.setExecutor(Executors.newCachedThreadPool());
+            }
+            server.createContext("/", this::respond);
             server.start();
         }
 
-        private void respond(HttpExchange exchange, boolean refuses) throws IOException {
+        private void respond(HttpExchange exchange) throws IOException {
             long now = System.currentTimeMillis();
             wasPaused |= now - lastRequest > PAUSE_MILLIS;
             lastRequest = now;
@@ -48,7 +72,7 @@ class RefusedWritesTest {
                     exchange.sendResponseHeaders(200, 0);
                     exchange.getResponseBody()
                             .write(values.getOrDefault(key, "").getBytes(StandardCharsets.UTF_8));
-                } else if (refuses && wasPaused && ++changes % 2 == 0) {
+                } else if (refusesChange()) {
                     exchange.sendResponseHeaders(409, -1);
                 } else {
                     values.merge(
@@ -59,21 +83,49 @@ class RefusedWritesTest {
                 }
             }
         }
+
+        private boolean refusesChange() {
+            changes++;
+            return switch (refuses) {
+                case NEVER -> false;
+                case AFTER_PAUSE -> wasPaused && changes % 2 == 0;
+                case ONCE_AND_AFTER_PAUSE -> changes == 3 || wasPaused && changes % 2 == 0;
+                case REGULARLY -> changes % 4 == 0;
+                case CONFLICTS -> meetsConflict();
+            };
+        }
+
+        private boolean meetsConflict() {
+            if (!changing.tryAcquire()) {
+                return true;
+            }
+            LockSupport.parkNanos(Duration.ofMillis(CHANGE_MILLIS).toNanos());
+            changing.release();
+            return false;
+        }
     }
 
-    /// A pause at 0 s leaves too short a baseline to tell refused appends from ordinary conflicts.
-    /// That they then pass is a documented limit.
+    /// A pause at 0 s leaves no baseline, so only the calls that ran alone can show that refusals
+    /// are conflicts.
     @ParameterizedTest
     @Tag("extended")
     @CsvSource({
-        "write, put, 0s, true, INCONCLUSIVE",
-        "write, put, 0s, false, HELD",
-        "append, post, 0s, true, HELD",
-        "append, post, 8s, true, INCONCLUSIVE",
-        "append, post, 8s, false, HELD"
+        "write, put, 0s, AFTER_PAUSE, INCONCLUSIVE, a refusal may be correct",
+        "write, put, 0s, NEVER, HELD, ''",
+        "append, post, 0s, AFTER_PAUSE, INCONCLUSIVE, start the faults later",
+        "append, post, 0s, CONFLICTS, HELD, ''",
+        "append, post, 8s, AFTER_PAUSE, INCONCLUSIVE, a refusal may be correct",
+        "append, post, 8s, NEVER, HELD, ''",
+        "append, post, 8s, ONCE_AND_AFTER_PAUSE, INCONCLUSIVE, against 1 of",
+        "append, post, 8s, REGULARLY, HELD, ''"
     })
-    void onlyAnOperationThatCanConflictNeedsABaseline(
-            String operation, String method, String pauseTime, boolean refuses, Answer answer) {
+    void refusalsPassOnlyIfTheBaselineOrConflictsExplainThem(
+            String operation,
+            String method,
+            String pauseTime,
+            Refuses refuses,
+            Answer answer,
+            String finding) {
         var result =
                 InlineRuns.run(
                         """
@@ -89,7 +141,13 @@ class RefusedWritesTest {
                         method,
                         pauseTime);
 
-        assertThat(InlineRuns.judgement(result, "clients make progress").answer())
-                .isEqualTo(answer);
+        var progress = InlineRuns.judgement(result, "clients make progress");
+        assertThat(progress.answer()).as(progress.finding()).isEqualTo(answer);
+        assertThat(progress.finding()).contains(finding);
+        long refused =
+                result.clientHistory().calls().stream()
+                        .filter(it -> it.status() == ClientCall.Status.REFUSED)
+                        .count();
+        assertThat(refused > 10).as("%s refusals", refused).isEqualTo(refuses != Refuses.NEVER);
     }
 }
