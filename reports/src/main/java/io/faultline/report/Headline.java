@@ -156,13 +156,14 @@ record Headline(Result result, List<ThreadFailure> failures) {
     }
 
     private static List<String> describeHarmToData(UnexpectedFinding found) {
-        if (found.check().filter(it -> it.kind() == CheckKind.EFFECT).isEmpty()) {
-            return List.of(
-                    "data lost or incorrect (%s at %s)".formatted(found.name(), found.from()));
+        var remedy = found.yamlToForbid().map("; to fail on that, expect "::concat).orElse("");
+        if (found.check().filter(it -> it.kind() == CheckKind.EFFECT).isPresent()) {
+            var what = "the checks held, but effects differed";
+            return List.of(what + " (" + found.name() + ")" + remedy, what + remedy);
         }
-        var what = "the checks held, but effects differed";
-        var remedy = "; to fail on that, expect " + found.yamlToForbid().orElseThrow();
-        return List.of(what + " (" + found.name() + ")" + remedy, what + remedy);
+        var what = "the checks held, but data was lost or incorrect";
+        var when = what + " (%s at %s)".formatted(found.name(), found.from());
+        return List.of(when + remedy, what + remedy, when);
     }
 
     private static Optional<String> uncaught(List<ThreadFailure> failures) {

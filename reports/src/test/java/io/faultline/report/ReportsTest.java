@@ -114,9 +114,23 @@ class ReportsTest {
     @Test
     void summaryOfSuccessBeginsWithDataThatAreLost() throws IOException {
         assertThat(summary(with(held(), found("no-write-lost", Severity.DATA)), false))
-                .startsWith("HELD  calm: data lost or incorrect (no-write-lost at 1.000s)\n");
+                .startsWith(
+                        "HELD  calm: the checks held, but data was lost or incorrect (no-write-lost"
+                                + " at 1.000s)\n");
         assertThat(summary(with(held(), found("no-false-failure", Severity.SERVICE)), false))
                 .startsWith("HELD  calm\n");
+    }
+
+    @Test
+    void summaryOfSuccessSaysHowToFailOnDataThatAreLost() throws IOException {
+        var at = TraceBuilder.time(1_000);
+        var check = Optional.of(CheckKind.INVARIANT.idWithKey("no-write-lost"));
+        var found = new UnexpectedFinding("no-write-lost", Severity.DATA, at, at, "", check, "", 0);
+
+        assertThat(summary(with(held(), found), false))
+                .startsWith(
+                        "HELD  calm: the checks held, but data was lost or incorrect (no-write-lost"
+                                + " at 1.000s); to fail on that, expect always: [no-write-lost]\n");
     }
 
     @Test
