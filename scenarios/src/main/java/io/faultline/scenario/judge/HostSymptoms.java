@@ -181,13 +181,22 @@ final class HostSymptoms {
         return Optional.of(new Symptom(host + " " + what, List.of(host), mayPass));
     }
 
-    /// Whether the scenario accepts or expects that a host exits.
+    /// Whether the scenario accepts exits, or expects one of this host that no other failure has
+    /// followed.
     private boolean mayEnd(String host) {
         var expect = run.expectations();
-        return expect.accepts(Occurrence.UNPLANNED_EXIT.label())
-                || timeline.lives(host).stream()
-                        .anyMatch(
-                                it -> it.exit() >= 0 && expect.expects(run.trace().get(it.exit())));
+        if (expect.accepts(Occurrence.UNPLANNED_EXIT.label())) {
+            return true;
+        }
+        for (var life : timeline.lives(host).reversed()) {
+            if (life.exit() >= 0 && expect.expects(run.trace().get(life.exit()))) {
+                return true;
+            }
+            if (history.hasFailed(life)) {
+                return false;
+            }
+        }
+        return false;
     }
 
     /// Whether a fault that is strong enough to stop a program still acts on a host.

@@ -2,6 +2,7 @@ package io.faultline.scenario.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.InlineRuns;
 import io.faultline.scenario.InstalledPrograms;
 import io.faultline.scenario.Run;
@@ -11,6 +12,10 @@ import io.faultline.scenario.ServerScenarios;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /// Every exit that no fault asked for is in the summary, with its error.
 class UnplannedExitTest {
@@ -55,6 +60,35 @@ class UnplannedExitTest {
     })
     void aScenarioCanForbidOrAcceptAnUnplannedExit(String expect, int exitCode) {
         assertThat(runFailingProgram(expect).result().verdict().exitCode()).isEqualTo(exitCode);
+    }
+
+    /// Exits with code 3 in its first life, and with the given code in each later one.
+    static final class Relapsing {
+        void main(String[] arguments) throws IOException, InterruptedException {
+            var marker = Path.of("started");
+            boolean isFirst = Files.notExists(marker);
+            Files.writeString(marker, "");
+            Thread.sleep(1000);
+            System.exit(isFirst ? 3 : Integer.parseInt(arguments[0]));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "3, true"})
+    void anExpectedExitDoesNotExcuseALoopOfOtherExits(int laterCode, boolean holds) {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs: { app: { main: %s, arguments: [%s], restartAfter: 1s } }
+                        phases: { chaos: 4s }
+                        faults: %s
+                        expect: { observed: [{ program-exited: { code: 3 } }] }
+                        """,
+                        Relapsing.class.getName().replace("$", "$$"), laterCode, PAUSE);
+
+        assertThat(result.verdict().answer() == Answer.HELD)
+                .as("%s", result.verdict())
+                .isEqualTo(holds);
     }
 
     @Test
