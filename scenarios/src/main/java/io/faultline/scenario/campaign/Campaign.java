@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Drives a batch of simulation runs, such as a seed search or a parameter sweep. A [Planner]
@@ -29,6 +30,7 @@ public final class Campaign {
     private final Map<RunLog.Key, RunRecord> bufferedRecords = new HashMap<>();
     private Round round;
     private long executedRuns;
+    private Consumer<RunRecord> observer = _ -> {};
     private Optional<Ending> stopReason = Optional.empty();
 
     /// Why a campaign ended.
@@ -69,6 +71,11 @@ public final class Campaign {
         this.timeBudget = timeBudget;
         beginRound();
         deliverResults();
+    }
+
+    /// Shows each run that is executed from now on to an observer, as soon as it has finished.
+    public synchronized void showTo(Consumer<RunRecord> observer) {
+        this.observer = observer;
     }
 
     /// Executes all planned runs that are not in the log yet.
@@ -118,6 +125,7 @@ public final class Campaign {
         log.append(record);
         synchronized (this) {
             executedRuns++;
+            observer.accept(record);
             if (bufferedRecords.size() < MAX_BUFFERED_RECORDS) {
                 bufferedRecords.put(RunLog.Key.of(record), record);
             }

@@ -30,6 +30,7 @@ import io.faultline.scenario.search.GuidedRounds;
 import io.faultline.scenario.search.GuidedScenarios;
 import io.faultline.scenario.search.Search;
 import io.faultline.scenario.search.SearchReport;
+import io.faultline.scenario.search.SearchTally;
 import io.faultline.scenario.search.Shrinks;
 import io.faultline.scenario.search.Strategy;
 import io.faultline.scenario.store.CampaignDirectory;
@@ -306,11 +307,20 @@ final class SearchCommand implements Callable<Integer> {
             timelines.writeIfFirstFailure(record, run);
         });
         var campaign = new Campaign(search, log, engine, plan.budget());
+        var tally = new SearchTally(search, log);
+        campaign.showTo(tally::add);
         return campaigns.run(
                 campaign,
                 folder,
                 progress,
-                () -> howFar(search, earlier, campaign.executedRuns(), System.nanoTime() - start),
+                () ->
+                        howFar(
+                                plan.seeds(),
+                                earlier,
+                                campaign.executedRuns(),
+                                System.nanoTime() - start,
+                                tally,
+                                here.unconfirmedFailures().size()),
                 words -> search.interimReportHtml(version, words, folder.path()),
                 outsideEvents -> {
                     var found =
@@ -475,13 +485,13 @@ final class SearchCommand implements Callable<Integer> {
     /// @param earlier how many runs there were before
     /// @param made how many were made since
     /// @param nanos how long that took
-    private static HowFar howFar(Search search, long earlier, long made, long nanos) {
+    /// @param unconfirmed how many failures are being reduced or repeated
+    private static HowFar howFar(
+            Seeds seeds, long earlier, long made, long nanos, SearchTally tally, int unconfirmed) {
         long runs = earlier + made;
-        long of = search.plan().seeds().count();
+        long of = seeds.count();
         double rate = made / Math.max(1e-9, nanos / 1e9);
         boolean endless = of == Long.MAX_VALUE;
-        long failures = search.failureCount();
-        int signatures = search.signatureCount();
         var json =
                 String.format(
                         Locale.ROOT,
@@ -489,16 +499,15 @@ final class SearchCommand implements Callable<Integer> {
                         runs,
                         endless ? "" : "\"of\":" + of + ",",
                         rate,
-                        failures,
-                        signatures);
+                        tally.failureCount(),
+                        tally.signatureCount());
         var words =
-                "search %s%s seeds | %s | %s, %s"
+                "search %s%s seeds | %s | %s"
                         .formatted(
                                 Quantity.count(runs),
                                 endless ? "" : "/" + Quantity.count(of),
                                 String.format(Locale.ROOT, "%.1f/s", rate),
-                                Quantity.count(failures, "failure"),
-                                Quantity.count(signatures, "signature"));
+                                tally.describe(unconfirmed));
         if (endless) {
             return HowFar.of(words, json);
         }

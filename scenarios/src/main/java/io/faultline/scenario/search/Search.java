@@ -158,16 +158,6 @@ public final class Search implements Planner {
         return baselineFailure;
     }
 
-    /// The number of failed runs so far.
-    public synchronized long failureCount() {
-        return summary.failureCount();
-    }
-
-    /// The number of distinct signatures among the runs that are not clean.
-    public synchronized int signatureCount() {
-        return summary.groups().size();
-    }
-
     @Override
     public Iterable<Task> nextRound() {
         if (isPlanned || isUntestable()) {

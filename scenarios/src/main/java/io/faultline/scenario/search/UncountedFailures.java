@@ -3,12 +3,14 @@ package io.faultline.scenario.search;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Finds the failures that a search has seen, but was cut short before it could count: those that
 /// were being reduced or confirmed, and those that waited for the run of an earlier seed.
@@ -24,20 +26,34 @@ final class UncountedFailures {
             return List.of(); // Its result must not depend on which later runs happened to finish.
         }
         var failures = new ArrayList<>(unconfirmed);
-        long counted = report.summary().runCount();
-        long waiting = log.size(report.plan().seeds()) - counted;
-        var seeds = report.plan().seeds().iterator();
-        for (long position = 0; waiting > 0 && seeds.hasNext(); position++) {
-            long seed = seeds.next();
-            if (position >= counted && log.has(0, seed)) {
-                waiting--;
-                log.find(0, seed).filter(RunRecord::isFailure).ifPresent(failures::add);
-            }
-        }
+        forEachWaiting(
+                report.plan().seeds(),
+                report.summary(),
+                log,
+                it -> {
+                    if (it.isFailure()) {
+                        failures.add(it);
+                    }
+                });
         failures.sort(
                 Comparator.comparingInt((RunRecord it) -> RunRecord.gravity(it.exitCode()))
                         .thenComparingLong(RunRecord::seed));
         var signatures = new HashSet<Signature>(); // looked up, never iterated
         return failures.stream().filter(it -> signatures.add(it.signature())).toList();
+    }
+
+    /// Reads the logged runs that wait for the run of an earlier seed.
+    static void forEachWaiting(
+            Seeds planned, SearchSummary summary, RunLog log, Consumer<RunRecord> reader) {
+        long counted = summary.runCount();
+        long waiting = log.size(planned) - counted;
+        var seeds = planned.iterator();
+        for (long position = 0; waiting > 0 && seeds.hasNext(); position++) {
+            long seed = seeds.next();
+            if (position >= counted && log.has(0, seed)) {
+                waiting--;
+                log.find(0, seed).ifPresent(reader);
+            }
+        }
     }
 }
