@@ -61,7 +61,7 @@ public final class TestRun {
         simulation = new Simulation(seed);
         simulation.within(() -> {
             world[0] = new World(settings, parts);
-            faults = new FaultPlan(world[0]);
+            faults = new FaultPlan(world[0], Optional.empty());
             script = new Script(world[0]);
         });
     }

@@ -1,5 +1,6 @@
 package io.faultline.report;
 
+import io.faultline.report.text.Printable;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
@@ -435,7 +436,7 @@ public record TextSummary(boolean colour) {
     private static String padded(String text, int width) {
         return text.length() <= width
                 ? text + " ".repeat(width - text.length())
-                : text.substring(0, width - 1) + "…";
+                : Printable.truncate(text, width - 1);
     }
 
     /// Such as `3 more violated, 12 more held`.

@@ -33,10 +33,7 @@ record ClockState(long since, long counted, long set, int ppm) {
         return counted + (ppm == 0 ? span : floorOf(span, MILLION + ppm, MILLION));
     }
 
-    /// What it shows at an instant, now or later.
-    long shown(long instant) {
-        return counted(instant) + set;
-    }
+    
 
     /// The first instant at which it will have counted so much, or some instant before now if it
     /// has already.

@@ -33,9 +33,7 @@ public class FaultPlan {
     /// Null until a fault needs it.
     private SingleMessageFaults singleMessages;
 
-    public FaultPlan(World world) {
-        this(world, Optional.empty());
-    }
+    
 
     /// @param budget how much faults may take out at once
     public FaultPlan(World world, Optional<Budget> budget) {

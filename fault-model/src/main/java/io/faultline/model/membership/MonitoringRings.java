@@ -43,19 +43,11 @@ public final class MonitoringRings {
 
     /// Returns the member that `by` monitors on a ring, or -1 if the view has no other member.
     public int monitoredMember(int ring, int by, MembershipView view) {
-        return nextMemberInView(ring, by, view, 1);
-    }
-
-    /// Returns the monitor of a member on a ring, or -1 if the view has no other member.
-    public int monitorOf(int ring, int member, MembershipView view) {
-        return nextMemberInView(ring, member, view, memberOrderByRing[ring].length - 1);
-    }
-
-    private int nextMemberInView(int ring, int from, MembershipView view, int step) {
+        
         var order = memberOrderByRing[ring];
-        int place = positions[ring][from];
+        int place = positions[ring][by];
         for (int passed = 1; passed < order.length; passed++) {
-            place = (place + step) % order.length;
+            place = (place + 1) % order.length;
             if (view.contains(order[place])) {
                 return order[place];
             }

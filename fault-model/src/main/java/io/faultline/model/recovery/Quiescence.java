@@ -159,8 +159,4 @@ final class Quiescence {
         return awaited.size();
     }
 
-    /// The recoveries inside, in the order in which they entered.
-    List<PartitionId> inside() {
-        return List.copyOf(inside);
-    }
 }

@@ -20,14 +20,14 @@ class ClockStateTest {
     @ValueSource(longs = {0, 1, SECOND, Long.MAX_VALUE})
     void aClockThatIsRightCountsAndShowsVirtualTime(long instant) {
         assertThat(ClockState.RIGHT.counted(instant)).isEqualTo(instant);
-        assertThat(ClockState.RIGHT.shown(instant)).isEqualTo(instant);
+        assertThat(ClockState.RIGHT.set()).isZero();
         assertThat(ClockState.RIGHT.instantOf(instant)).isEqualTo(instant);
     }
 
     @Test
     void aStepChangesWhatIsShownAndNotWhatIsCounted() {
         var ahead = ClockState.RIGHT.stepped(3 * SECOND).stepped(-SECOND);
-        assertThat(ahead.shown(5 * SECOND)).isEqualTo(7 * SECOND);
+        assertThat(ahead.set()).isEqualTo(2 * SECOND);
         assertThat(ahead.counted(5 * SECOND)).isEqualTo(5 * SECOND);
         assertThat(ahead.instantOf(5 * SECOND)).isEqualTo(5 * SECOND);
     }
@@ -52,7 +52,7 @@ class ClockStateTest {
         var clock =
                 ClockState.RIGHT.drifting(2 * SECOND, 100_000).drifting(4 * SECOND, 0).stepped(1);
         assertThat(clock.counted(5 * SECOND)).isEqualTo(5_200_000_000L);
-        assertThat(clock.shown(5 * SECOND)).isEqualTo(5_200_000_001L);
+        assertThat(clock.set()).isEqualTo(1);
         assertThat(clock.instantOf(6 * SECOND)).isEqualTo(5_800_000_000L);
     }
 

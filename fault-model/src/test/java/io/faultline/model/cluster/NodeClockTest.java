@@ -492,7 +492,7 @@ class NodeClockTest {
                 break;
             }
             long heard = arrivals.floor(at);
-            long silence = at(at, clock).shown(at) - at(heard, clock).shown(heard);
+            long silence = shownAt(at, clock) - shownAt(heard, clock);
             var now =
                     silence > detector.failure().toNanos()
                             ? PartitionStatus.FAILED
@@ -516,6 +516,11 @@ class NodeClockTest {
                 .filter(state -> state.since() <= instant)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static long shownAt(long instant, List<ClockState> clock) {
+        var state = at(instant, clock);
+        return state.counted(instant) + state.set();
     }
 
     private static long instantOf(long count, List<ClockState> clock) {

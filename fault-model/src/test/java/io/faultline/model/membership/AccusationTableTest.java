@@ -21,8 +21,12 @@ class AccusationTableTest {
     private final MonitoringRings rings = new MonitoringRings(10, 5, 1);
     private final AccusationTable table = new AccusationTable(rings, 7, Optional.empty(), view);
 
-    private Accusation accusation(int ring, long note, long round) {
-        return new Accusation(ACCUSED, rings.monitorOf(ring, ACCUSED, view), ring, note, round);
+    private int monitorOf(int ring, int member) {
+return view.members().filter(it -> rings.monitoredMember(ring, it, view) == member).findFirst().orElseThrow();
+}
+
+private Accusation accusation(int ring, long note, long round) {
+        return new Accusation(ACCUSED, monitorOf(ring, ACCUSED), ring, note, round);
     }
 
     @Test
@@ -35,7 +39,7 @@ class AccusationTableTest {
 
     @Test
     void anAccusationFromANonWatcherIsIgnored() {
-        int watcher = rings.monitorOf(0, ACCUSED, view);
+        int watcher = monitorOf(0, ACCUSED);
         int other =
                 view.members().filter(it -> it != ACCUSED && it != watcher).findFirst().orElse(0);
         assertThat(table.apply(new Accusation(ACCUSED, other, 0, 0, 5))).isFalse();
@@ -98,12 +102,12 @@ class AccusationTableTest {
         assertThat(careful.proposedChange(7, 2).left()).containsExactly(ACCUSED);
         int other = ACCUSED + 1;
         for (int ring = 0; ring < 3; ring++) {
-            careful.apply(new Accusation(other, rings.monitorOf(ring, other, view), ring, 0, 5));
+            careful.apply(new Accusation(other, monitorOf(ring, other), ring, 0, 5));
         }
         assertThat(careful.proposedChange(7, 2).left())
                 .as("one more is about to be found")
                 .isEmpty();
-        careful.apply(new Accusation(other, rings.monitorOf(3, other, view), 3, 0, 5));
+        careful.apply(new Accusation(other, monitorOf(3, other), 3, 0, 5));
         assertThat(careful.proposedChange(7, 2).left()).containsExactly(ACCUSED, other);
     }
 }

@@ -61,7 +61,8 @@ class QuiescenceTest {
         quiescence.begin(List.of(P2));
         quiescence.enter(P1);
         assertThat(quiescence.state()).isEqualTo(State.DRAINING);
-        assertThat(quiescence.inside()).containsExactly(P0, P1);
+        assertThat(quiescence.leave(P0)).as("the later one keeps the pause").isFalse();
+assertThat(quiescence.leave(P1)).isTrue();
     }
 
     @Test

@@ -60,6 +60,17 @@ class MembershipTest {
                 .sum();
     }
 
+    /// On how many rings one of the first `liars` members monitors `member`.
+    private static int lyingMonitors(MonitoringRings rings, MembershipView view, int liars, int member) {
+        int count = 0;
+        for (int ring = 0; ring < rings.ringCount(); ring++) {
+            for (int liar = 0; liar < liars; liar++) {
+                count += rings.monitoredMember(ring, liar, view) == member ? 1 : 0;
+            }
+        }
+        return count;
+    }
+
     @ParameterizedTest
     @CsvSource({"100, 10, 2, 0.0088077", "100, 20, 3, 0.034516", "50, 10, 3, 0.035739"})
     @Tag("slow")
@@ -76,13 +87,7 @@ class MembershipTest {
                                 seed -> {
                                     var rings =
                                             new MonitoringRings(members, 2 * tolerance + 1, seed);
-                                    return IntStream.range(0, rings.ringCount())
-                                                    .map(ring ->
-                                                            rings.monitorOf(
-                                                                    ring, members - 1, view))
-                                                    .filter(watcher -> watcher < liars)
-                                                    .count()
-                                            > tolerance;
+                                    return lyingMonitors(rings, view, liars, members - 1) > tolerance;
                                 })
                         .stream()
                         .filter(isBad -> isBad)

@@ -93,9 +93,7 @@ final class InterceptedCall {
         systemCall = SystemCall.of(registers.callNumber());
     }
 
-    long number() {
-        return registers.callNumber();
-    }
+    
 
     long arg(int index) {
         return registers.argument(index);

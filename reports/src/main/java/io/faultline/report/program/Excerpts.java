@@ -18,15 +18,10 @@ public final class Excerpts {
 
     /// Shortens a finding, which may quote the message of an exception.
     public static String truncateSentence(String text) {
-        return truncate(text, MAX_SENTENCE_LENGTH);
+        return Printable.truncate(text, MAX_SENTENCE_LENGTH);
     }
 
-    /// At most `length` characters of a text, and an ellipsis if there are more.
-    public static String truncate(String text, int length) {
-        return text.length() <= length
-                ? text
-                : text.substring(0, codePointBoundary(text, length)) + "…";
-    }
+    
 
     /// At most `length` characters, including any ellipsis. Ends the text after a word, if that
     /// keeps half of what fits.
@@ -35,7 +30,7 @@ public final class Excerpts {
             return text;
         }
         int word = text.lastIndexOf(' ', length - 2);
-        return word >= length / 2 ? text.substring(0, word) + " …" : truncate(text, length - 1);
+        return word >= length / 2 ? text.substring(0, word) + " …" : Printable.truncate(text, length - 1);
     }
 
     static String truncateLine(String text) {

@@ -150,8 +150,6 @@ public final class SequenceDiagram {
     /// Printable text with a maximum length.
     static String shorten(String text, int length) {
         return Printable.sanitize(
-                text.length() <= length
-                        ? text
-                        : text.substring(0, text.offsetByCodePoints(length, -1)) + "…");
+                text.length() <= length ? text : Printable.truncate(text, length - 1));
     }
 }

@@ -2,8 +2,8 @@ package io.faultline.report.text;
 
 import java.util.regex.Pattern;
 
-/// Sanitizes untrusted text, such as program output, for display in a terminal: strips ANSI colours
-/// and escapes control characters.
+/// Prepares untrusted text, such as program output, for display: strips ANSI colours, escapes
+/// control characters and limits the length.
 public final class Printable {
 
     /// Select Graphic Rendition (ECMA-48, 8.3.117): the colours of a log line.
@@ -27,6 +27,12 @@ public final class Printable {
             }
         }
         return shown.toString();
+    }
+
+    /// At most `length` characters of a text, and an ellipsis if there are more. It never splits a
+    /// surrogate pair.
+    public static String truncate(String text, int length) {
+        return text.length() <= length ? text : text.substring(0, text.offsetByCodePoints(length + 1, -1)) + "…";
     }
 
     private static boolean isPrintable(String text) {

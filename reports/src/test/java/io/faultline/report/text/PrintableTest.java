@@ -22,4 +22,16 @@ class PrintableTest {
         assertThat(Printable.sanitize("a\u001b[2J\u009b\u0007\b\rb\nc\r"))
                 .isEqualTo("a\\u001b[2J\\u009b\\u0007\\u0008\\rb\\nc");
     }
+
+    @Test
+    void onlyATextThatIsTooLongEndsInAnEllipsis() {
+        assertThat(Printable.truncate("abc", 3)).isEqualTo("abc");
+        assertThat(Printable.truncate("abcd", 3)).isEqualTo("abc…");
+    }
+
+    @Test
+    void truncationKeepsASurrogatePairWholeOrDropsIt() {
+        assertThat(Printable.truncate("a😀b", 3)).isEqualTo("a😀…");
+        assertThat(Printable.truncate("a😀b", 2)).isEqualTo("a…");
+    }
 }

@@ -1,5 +1,6 @@
 package io.faultline.scenario.explain;
 
+import io.faultline.report.text.Printable;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.ProgramObserved;
@@ -44,8 +45,6 @@ final class ProgramCauses {
         var said = Narration.of(what).map(Narration::text).orElseGet(what::toString);
         return program
                 + (what instanceof Printed ? ": " : " ")
-                + (said.length() > MAX_LINE_LENGTH
-                        ? said.substring(0, MAX_LINE_LENGTH) + "…"
-                        : said);
+                + Printable.truncate(said, MAX_LINE_LENGTH);
     }
 }

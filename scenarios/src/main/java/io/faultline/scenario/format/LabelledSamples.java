@@ -1,5 +1,6 @@
 package io.faultline.scenario.format;
 
+import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 
 import java.math.BigDecimal;
@@ -99,7 +100,6 @@ final class LabelledSamples {
     }
 
     private static String shortened(String label) {
-        var line = label.replaceAll("\\s+", " ");
-        return line.length() > MAX_LISTED_CHARS ? line.substring(0, MAX_LISTED_CHARS) + "…" : line;
+        return Printable.truncate(label.replaceAll("\\s+", " "), MAX_LISTED_CHARS);
     }
 }

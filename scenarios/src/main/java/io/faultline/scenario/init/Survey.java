@@ -1,5 +1,6 @@
 package io.faultline.scenario.init;
 
+import io.faultline.report.text.Printable;
 import io.faultline.driver.ProbeFinding;
 import io.faultline.driver.ServiceProbe;
 import io.faultline.model.history.AttemptSeries;
@@ -263,7 +264,7 @@ public final class Survey {
         return StartupFailure.lastException(run.result().trace(), host::equals, Integer.MAX_VALUE)
                 .map(Optional::of)
                 .orElse(last)
-                .map(it -> Excerpts.truncate(it, MAX_QUOTE_LENGTH));
+                .map(it -> Printable.truncate(it, MAX_QUOTE_LENGTH));
     }
 
     private Stream<AttemptSeries> traffic() {

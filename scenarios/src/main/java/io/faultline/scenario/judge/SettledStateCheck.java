@@ -1,5 +1,6 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.report.text.Printable;
 import static io.faultline.scenario.judge.StallDescriptions.formatInstant;
 
 import io.faultline.jdk.GuestReport.QueryResult;
@@ -95,7 +96,7 @@ record SettledStateCheck(String name, StateCheck check, String host, FinishedRun
                         .formatted(
                                 result.hasMoreRows() ? "more than " : "",
                                 Quantity.count(result.rows().size(), "row"),
-                                Excerpts.truncate(
+                                Printable.truncate(
                                         String.join(", ", result.rows()), MAX_ROWS_LENGTH)),
                 report.entry(),
                 runs);

@@ -1,5 +1,6 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.report.text.Printable;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.report.invariant.history.TimedCall;
@@ -82,7 +83,7 @@ record StallDescriptions(Trace trace, Disruptions disruptions) {
 
     String quoteEntry(int entry) {
         var line = trace.get(entry).what().toString();
-        return Excerpts.truncate(line, MAX_QUOTE_LENGTH);
+        return Printable.truncate(line, MAX_QUOTE_LENGTH);
     }
 
     static String formatInstant(long nanos) {

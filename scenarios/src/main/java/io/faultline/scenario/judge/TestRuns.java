@@ -186,7 +186,7 @@ final class TestRuns {
                         .filter(TestRuns::isWorthQuoting)
                         .limit(MAX_QUOTED_LINES)
                         .map(it ->
-                                Excerpts.truncate(Printable.sanitize(it).strip(), MAX_QUOTE_LENGTH))
+                                Printable.truncate(Printable.sanitize(it).strip(), MAX_QUOTE_LENGTH))
                         .toList()
                         .reversed();
         return lines.isEmpty()

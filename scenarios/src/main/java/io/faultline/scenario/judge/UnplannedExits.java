@@ -142,6 +142,6 @@ final class UnplannedExits {
     }
 
     private static String excerpt(String line) {
-        return Printable.sanitize(Excerpts.truncate(line, MAX_QUOTE_LENGTH));
+        return Printable.sanitize(Printable.truncate(line, MAX_QUOTE_LENGTH));
     }
 }

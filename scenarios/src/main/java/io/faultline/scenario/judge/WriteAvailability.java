@@ -1,5 +1,6 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.report.text.Printable;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.report.invariant.history.TimedCall;
@@ -83,6 +84,6 @@ record WriteAvailability(
 
     private String excerpt(int entry) {
         var line = trace.get(entry).what().toString();
-        return Excerpts.truncate(line, MAX_QUOTE_LENGTH);
+        return Printable.truncate(line, MAX_QUOTE_LENGTH);
     }
 }

@@ -14,7 +14,7 @@ final class WrittenLines {
     record Line(String text, boolean beginsWrite, boolean spansSeveralWrites) {}
 
     private final Consumer<Line> onLine;
-    private String unfinishedLine = "";
+    private final StringBuilder unfinishedLine = new StringBuilder();
     private boolean beginsWrite;
 
     WrittenLines(Consumer<Line> onLine) {
@@ -26,16 +26,12 @@ final class WrittenLines {
             int end = text.indexOf('\n', from);
             int to = end < 0 ? text.length() : end;
             boolean isFragmented = !unfinishedLine.isEmpty();
-            beginsWrite = isFragmented ? beginsWrite : from == 0;
-            unfinishedLine =
-                    unfinishedLine.concat(
-                            text.substring(
-                                    from,
-                                    Math.min(
-                                            to, from + MAX_LINE_LENGTH - unfinishedLine.length())));
+            if (!isFragmented) { beginsWrite = from == 0; }
+int room = MAX_LINE_LENGTH - unfinishedLine.length();
+unfinishedLine.append(text, from, Math.min(to, from + room));
             if (end >= 0) {
-                onLine.accept(new Line(unfinishedLine, beginsWrite, isFragmented));
-                unfinishedLine = "";
+                onLine.accept(new Line(unfinishedLine.toString(), beginsWrite, isFragmented));
+                unfinishedLine.setLength(0);
             }
             from = to + 1;
         }

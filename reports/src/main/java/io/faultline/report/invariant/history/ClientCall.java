@@ -1,5 +1,6 @@
 package io.faultline.report.invariant.history;
 
+import io.faultline.report.text.Printable;
 import io.faultline.model.Kind;
 import io.faultline.model.history.Operation;
 
@@ -130,14 +131,14 @@ public final class ClientCall {
                 new StringBuilder("call %s: %s %s".formatted(call.id(), operationName(), object()));
         if (!call.operation().isOfLocks()) {
             call.values()
-                    .forEach(it -> text.append(' ').append(Call.abbreviate(it, MAX_QUOTE_LENGTH)));
+                    .forEach(it -> text.append(' ').append(Printable.truncate(it, MAX_QUOTE_LENGTH)));
             if (call.observesState()) {
                 var result = call.result();
                 text.append(" → ")
                         .append(
                                 result.isEmpty()
                                         ? "nothing"
-                                        : Call.abbreviate(result, MAX_QUOTE_LENGTH));
+                                        : Printable.truncate(result, MAX_QUOTE_LENGTH));
             }
         }
         return text.toString();

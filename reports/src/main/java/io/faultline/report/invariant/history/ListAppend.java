@@ -1,5 +1,6 @@
 package io.faultline.report.invariant.history;
 
+import io.faultline.report.text.Printable;
 import io.faultline.model.history.Operation;
 import io.faultline.report.invariant.history.Dependency.Relation;
 
@@ -241,7 +242,7 @@ final class ListAppend {
                                                 one.describe(),
                                                 two.describe(),
                                                 read.key,
-                                                Call.abbreviate(
+                                                Printable.truncate(
                                                         String.join(" ", read.items),
                                                         MAX_QUOTE_LENGTH))));
             }

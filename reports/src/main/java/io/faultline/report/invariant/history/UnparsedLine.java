@@ -1,5 +1,6 @@
 package io.faultline.report.invariant.history;
 
+import io.faultline.report.text.Printable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -31,6 +32,6 @@ record UnparsedLine(int entryIndex, String client, String line, String problem, 
 
     String describe() {
         return "the line '%s' of %s %s"
-                .formatted(Call.abbreviate(line.strip(), MAX_QUOTE_LENGTH), client, problem);
+                .formatted(Printable.truncate(line.strip(), MAX_QUOTE_LENGTH), client, problem);
     }
 }

@@ -17,7 +17,5 @@ record StatementResult(List<Field> columns, List<Value[]> rows, String commandTa
         return new StatementResult(List.of(), List.of(), tag);
     }
 
-    StatementResult withTag(String other) {
-        return new StatementResult(columns, rows, other);
-    }
+    
 }

@@ -1,5 +1,6 @@
 package io.faultline.toolchain.image;
 
+import io.faultline.report.text.Printable;
 import java.io.EOFException;
 import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
@@ -52,9 +53,6 @@ public final class ImageException extends IllegalArgumentException {
     }
 
     static String sanitise(Object value) {
-        var text = String.valueOf(value);
-        var shown =
-                text.length() > MAX_VALUE_LENGTH ? text.substring(0, MAX_VALUE_LENGTH) + "…" : text;
-        return shown.replaceAll("\\p{Cc}", "?");
+        return Printable.truncate(String.valueOf(value), MAX_VALUE_LENGTH).replaceAll("\\p{Cc}", "?");
     }
 }
