@@ -1,6 +1,5 @@
 package io.faultline.report;
 
-import io.faultline.report.text.Printable;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
@@ -18,6 +17,7 @@ import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.metric.Tag;
 import io.faultline.report.program.ProgramRun;
+import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;

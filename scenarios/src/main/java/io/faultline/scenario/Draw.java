@@ -73,20 +73,22 @@ final class Draw {
     /// the backlog of a server with many threads would outlast the run.
     private static final int WAKE_UPS_PER_MESSAGE = 1_000;
 
-    /// Components whose type says too little, by record and name.
-    private static final Map<String, Function<Draw, Object>> HINTS =
+    private record HintKey(Class<?> owner, String component) {}
+
+    /// Components whose type says too little.
+    private static final Map<HintKey, Function<Draw, Object>> HINTS =
             Map.of(
-                    ClockDrift.class.getSimpleName() + ".ppm",
+                    new HintKey(ClockDrift.class, "ppm"),
                     draw -> draw.sign() * (1 + (int) (draw.strength * draw.log(1000, 100_000))),
-                    ErrorReply.class.getSimpleName() + ".status",
+                    new HintKey(ErrorReply.class, "status"),
                     draw -> draw.any(List.of(HTTP_INTERNAL_ERROR, HTTP_UNAVAILABLE)),
-                    ErrorReply.class.getSimpleName() + ".retryAfter",
+                    new HintKey(ErrorReply.class, "retryAfter"),
                     _ -> Optional.empty(),
-                    Restart.class.getSimpleName() + ".await",
+                    new HintKey(Restart.class, "await"),
                     _ -> Restart.Await.UP,
-                    Restart.class.getSimpleName() + ".version",
+                    new HintKey(Restart.class, "version"),
                     _ -> Optional.empty(),
-                    Restart.class.getSimpleName() + ".graceful",
+                    new HintKey(Restart.class, "graceful"),
                     _ -> Optional.empty());
 
     /// Cuts and clogs that are drawn concern all messages; those of some kinds are drawn with
@@ -186,7 +188,7 @@ final class Draw {
     }
 
     private Object value(Class<?> owner, Component component) {
-        var hint = HINTS.get(owner.getSimpleName() + "." + component.name());
+        var hint = HINTS.get(new HintKey(owner, component.name()));
         if (hint != null) {
             return hint.apply(this);
         }

@@ -33,8 +33,6 @@ record ClockState(long since, long counted, long set, int ppm) {
         return counted + (ppm == 0 ? span : floorOf(span, MILLION + ppm, MILLION));
     }
 
-    
-
     /// The first instant at which it will have counted so much, or some instant before now if it
     /// has already.
     long instantOf(long count) {

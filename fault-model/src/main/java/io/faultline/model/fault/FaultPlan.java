@@ -33,8 +33,6 @@ public class FaultPlan {
     /// Null until a fault needs it.
     private SingleMessageFaults singleMessages;
 
-    
-
     /// @param budget how much faults may take out at once
     public FaultPlan(World world, Optional<Budget> budget) {
         this.world = world;

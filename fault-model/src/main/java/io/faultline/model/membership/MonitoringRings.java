@@ -43,7 +43,6 @@ public final class MonitoringRings {
 
     /// Returns the member that `by` monitors on a ring, or -1 if the view has no other member.
     public int monitoredMember(int ring, int by, MembershipView view) {
-        
         var order = memberOrderByRing[ring];
         int place = positions[ring][by];
         for (int passed = 1; passed < order.length; passed++) {

@@ -158,5 +158,4 @@ final class Quiescence {
     int awaitedCount() {
         return awaited.size();
     }
-
 }

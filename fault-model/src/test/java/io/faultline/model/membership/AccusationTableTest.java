@@ -22,10 +22,13 @@ class AccusationTableTest {
     private final AccusationTable table = new AccusationTable(rings, 7, Optional.empty(), view);
 
     private int monitorOf(int ring, int member) {
-return view.members().filter(it -> rings.monitoredMember(ring, it, view) == member).findFirst().orElseThrow();
-}
+        return view.members()
+                .filter(it -> rings.monitoredMember(ring, it, view) == member)
+                .findFirst()
+                .orElseThrow();
+    }
 
-private Accusation accusation(int ring, long note, long round) {
+    private Accusation accusation(int ring, long note, long round) {
         return new Accusation(ACCUSED, monitorOf(ring, ACCUSED), ring, note, round);
     }
 

@@ -62,7 +62,7 @@ class QuiescenceTest {
         quiescence.enter(P1);
         assertThat(quiescence.state()).isEqualTo(State.DRAINING);
         assertThat(quiescence.leave(P0)).as("the later one keeps the pause").isFalse();
-assertThat(quiescence.leave(P1)).isTrue();
+        assertThat(quiescence.leave(P1)).isTrue();
     }
 
     @Test

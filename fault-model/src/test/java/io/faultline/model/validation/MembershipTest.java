@@ -61,7 +61,8 @@ class MembershipTest {
     }
 
     /// On how many rings one of the first `liars` members monitors `member`.
-    private static int lyingMonitors(MonitoringRings rings, MembershipView view, int liars, int member) {
+    private static int lyingMonitors(
+            MonitoringRings rings, MembershipView view, int liars, int member) {
         int count = 0;
         for (int ring = 0; ring < rings.ringCount(); ring++) {
             for (int liar = 0; liar < liars; liar++) {
@@ -87,7 +88,8 @@ class MembershipTest {
                                 seed -> {
                                     var rings =
                                             new MonitoringRings(members, 2 * tolerance + 1, seed);
-                                    return lyingMonitors(rings, view, liars, members - 1) > tolerance;
+                                    return lyingMonitors(rings, view, liars, members - 1)
+                                            > tolerance;
                                 })
                         .stream()
                         .filter(isBad -> isBad)

@@ -93,8 +93,6 @@ final class InterceptedCall {
         systemCall = SystemCall.of(registers.callNumber());
     }
 
-    
-
     long arg(int index) {
         return registers.argument(index);
     }

@@ -151,11 +151,6 @@ final class RecurringLine {
 
     String quote() {
         var text = textOf(last());
-        return "'"
-                + Printable.sanitize(
-                        text.length() > MAX_QUOTE_LENGTH
-                                ? text.substring(0, MAX_QUOTE_LENGTH) + "…"
-                                : text)
-                + "'";
+        return "'" + Printable.sanitize(Printable.truncate(text, MAX_QUOTE_LENGTH)) + "'";
     }
 }

@@ -21,8 +21,6 @@ public final class Excerpts {
         return Printable.truncate(text, MAX_SENTENCE_LENGTH);
     }
 
-    
-
     /// At most `length` characters, including any ellipsis. Ends the text after a word, if that
     /// keeps half of what fits.
     public static String truncateAtWord(String text, int length) {
@@ -30,7 +28,9 @@ public final class Excerpts {
             return text;
         }
         int word = text.lastIndexOf(' ', length - 2);
-        return word >= length / 2 ? text.substring(0, word) + " …" : Printable.truncate(text, length - 1);
+        return word >= length / 2
+                ? text.substring(0, word) + " …"
+                : Printable.truncate(text, length - 1);
     }
 
     static String truncateLine(String text) {

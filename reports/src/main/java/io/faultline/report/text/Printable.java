@@ -32,7 +32,9 @@ public final class Printable {
     /// At most `length` characters of a text, and an ellipsis if there are more. It never splits a
     /// surrogate pair.
     public static String truncate(String text, int length) {
-        return text.length() <= length ? text : text.substring(0, text.offsetByCodePoints(length + 1, -1)) + "…";
+        return text.length() <= length
+                ? text
+                : text.substring(0, text.offsetByCodePoints(length + 1, -1)) + "…";
     }
 
     private static boolean isPrintable(String text) {

@@ -1,6 +1,5 @@
 package io.faultline.scenario.explain;
 
-import io.faultline.report.text.Printable;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.ProgramObserved;
@@ -8,6 +7,7 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.Narration;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.Durability;
+import io.faultline.report.text.Printable;
 import io.faultline.scenario.explain.CausalChain.Link;
 import io.faultline.scenario.explain.SilenceAnalysis.Reason;
 

@@ -1,10 +1,14 @@
 package io.faultline.scenario.format;
 
+import io.faultline.report.text.Printable;
+
 import java.util.regex.Pattern;
 
 /// Reads a histogram or summary from what `/metrics` returns, in the Prometheus or OpenMetrics text
 /// format. Other text around it, as in an excerpt from a bug report, is ignored.
 final class PrometheusText implements LatencyFormat {
+
+    private static final int MAX_QUOTE_LENGTH = 200;
 
     private static final Pattern TYPE_LINE =
             Pattern.compile(
@@ -56,10 +60,7 @@ final class PrometheusText implements LatencyFormat {
         if (!isLast && SAMPLE_START.matcher(line).lookingAt()) {
             throw new IllegalArgumentException(
                     "'%s' is not a sample; write it as NAME_bucket{le=\"0.5\"} 12"
-                            .formatted(
-                                    line.length() > 200
-                                            ? line.substring(0, 200) + "…"
-                                            : line.strip()));
+                            .formatted(Printable.truncate(line.strip(), MAX_QUOTE_LENGTH)));
         }
     }
 }

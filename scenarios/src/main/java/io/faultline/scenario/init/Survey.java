@@ -1,6 +1,5 @@
 package io.faultline.scenario.init;
 
-import io.faultline.report.text.Printable;
 import io.faultline.driver.ProbeFinding;
 import io.faultline.driver.ServiceProbe;
 import io.faultline.model.history.AttemptSeries;
@@ -8,7 +7,7 @@ import io.faultline.model.history.DependencyTraffic;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.runtime.net.UnreachedAddress;
-import io.faultline.report.program.Excerpts;
+import io.faultline.report.text.Printable;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.DriverClassPath;

@@ -1,13 +1,12 @@
 package io.faultline.scenario.judge;
 
-import io.faultline.report.text.Printable;
 import static io.faultline.scenario.judge.StallDescriptions.formatInstant;
 
 import io.faultline.jdk.GuestReport.QueryResult;
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.report.program.Excerpts;
+import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.FaultPeriod;
 import io.faultline.report.verdict.Answer;

@@ -1,10 +1,9 @@
 package io.faultline.scenario.judge;
 
-import io.faultline.report.text.Printable;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.report.invariant.history.TimedCall;
-import io.faultline.report.program.Excerpts;
+import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.Interval;
 

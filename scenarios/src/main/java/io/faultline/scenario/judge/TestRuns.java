@@ -12,7 +12,6 @@ import io.faultline.model.observation.ProgramObserved.TestEnded;
 import io.faultline.model.observation.ProgramObserved.TestStarted;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
-import io.faultline.report.program.Excerpts;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 
@@ -186,7 +185,8 @@ final class TestRuns {
                         .filter(TestRuns::isWorthQuoting)
                         .limit(MAX_QUOTED_LINES)
                         .map(it ->
-                                Printable.truncate(Printable.sanitize(it).strip(), MAX_QUOTE_LENGTH))
+                                Printable.truncate(
+                                        Printable.sanitize(it).strip(), MAX_QUOTE_LENGTH))
                         .toList()
                         .reversed();
         return lines.isEmpty()

@@ -8,7 +8,6 @@ import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.report.diagnosis.FailureChain;
 import io.faultline.report.diagnosis.FutileRecovery;
-import io.faultline.report.program.Excerpts;
 import io.faultline.report.text.Printable;
 import io.faultline.scenario.Judge;
 

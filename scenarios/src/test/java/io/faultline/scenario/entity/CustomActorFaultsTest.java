@@ -62,10 +62,16 @@ class CustomActorFaultsTest {
             Kronos.observe(new Called(++calls, "x", Operation.READ));
             if ("direct".equals(habit)) {
                 server.serve(calls);
+            } else if ("enveloping".equals(habit)) {
+                server.receive(new Envelope(calls));
             } else {
                 send(server, new Read(calls));
             }
             timer(100_000_000, Turn.TIMER.ofNobody(), this::start);
+        }
+
+        public void receive(Envelope own) {
+            serve(own.call());
         }
 
         public void serve(int call) {
@@ -110,6 +116,7 @@ class CustomActorFaultsTest {
     @CsvSource({
         "undead, crash, n1, Client ran start() while its node was down",
         "direct, isolation, n1, Client called Server.serve(int) directly",
+        "enveloping, isolation, n1, Client called Server.receive(Envelope) directly",
         "remembering, crash, n0, Server kept its field 'served'",
         "caching, crash, n0, Server kept its field 'slots'"
     })

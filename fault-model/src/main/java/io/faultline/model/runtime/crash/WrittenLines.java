@@ -26,9 +26,11 @@ final class WrittenLines {
             int end = text.indexOf('\n', from);
             int to = end < 0 ? text.length() : end;
             boolean isFragmented = !unfinishedLine.isEmpty();
-            if (!isFragmented) { beginsWrite = from == 0; }
-int room = MAX_LINE_LENGTH - unfinishedLine.length();
-unfinishedLine.append(text, from, Math.min(to, from + room));
+            if (!isFragmented) {
+                beginsWrite = from == 0;
+            }
+            int room = MAX_LINE_LENGTH - unfinishedLine.length();
+            unfinishedLine.append(text, from, Math.min(to, from + room));
             if (end >= 0) {
                 onLine.accept(new Line(unfinishedLine.toString(), beginsWrite, isFragmented));
                 unfinishedLine.setLength(0);

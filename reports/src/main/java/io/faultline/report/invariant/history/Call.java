@@ -1,8 +1,8 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.report.text.Printable;
 import io.faultline.model.Kind;
 import io.faultline.model.history.Operation;
+import io.faultline.report.text.Printable;
 
 import java.util.List;
 import java.util.Optional;
@@ -142,14 +142,16 @@ record Call(
     String quote() {
         var text = new StringBuilder(Kind.name(operation)).append(' ').append(object);
         if (!operation.isOfLocks()) {
-            values.forEach(value -> text.append(' ').append(Printable.truncate(value, MAX_QUOTE_LENGTH)));
+            values.forEach(
+                    value -> text.append(' ').append(Printable.truncate(value, MAX_QUOTE_LENGTH)));
         }
         if (observesState() && !operation.isOfLocks()) {
             text.append(" → ")
-                    .append(result.isEmpty() ? "nothing" : Printable.truncate(result, MAX_QUOTE_LENGTH));
+                    .append(
+                            result.isEmpty()
+                                    ? "nothing"
+                                    : Printable.truncate(result, MAX_QUOTE_LENGTH));
         }
         return "'" + text + "'";
     }
-
-    
 }

@@ -1,8 +1,8 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.report.text.Printable;
 import io.faultline.model.Kind;
 import io.faultline.model.history.Operation;
+import io.faultline.report.text.Printable;
 
 import java.util.List;
 import java.util.Optional;
@@ -131,7 +131,8 @@ public final class ClientCall {
                 new StringBuilder("call %s: %s %s".formatted(call.id(), operationName(), object()));
         if (!call.operation().isOfLocks()) {
             call.values()
-                    .forEach(it -> text.append(' ').append(Printable.truncate(it, MAX_QUOTE_LENGTH)));
+                    .forEach(it ->
+                            text.append(' ').append(Printable.truncate(it, MAX_QUOTE_LENGTH)));
             if (call.observesState()) {
                 var result = call.result();
                 text.append(" → ")

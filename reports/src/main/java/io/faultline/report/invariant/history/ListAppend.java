@@ -1,8 +1,8 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.report.text.Printable;
 import io.faultline.model.history.Operation;
 import io.faultline.report.invariant.history.Dependency.Relation;
+import io.faultline.report.text.Printable;
 
 import java.util.ArrayList;
 import java.util.HashMap;

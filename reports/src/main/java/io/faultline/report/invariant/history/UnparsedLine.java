@@ -1,6 +1,7 @@
 package io.faultline.report.invariant.history;
 
 import io.faultline.report.text.Printable;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

@@ -16,6 +16,4 @@ record StatementResult(List<Field> columns, List<Value[]> rows, String commandTa
     static StatementResult of(String tag) {
         return new StatementResult(List.of(), List.of(), tag);
     }
-
-    
 }

@@ -1,6 +1,7 @@
 package io.faultline.toolchain.image;
 
 import io.faultline.report.text.Printable;
+
 import java.io.EOFException;
 import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
@@ -53,6 +54,7 @@ public final class ImageException extends IllegalArgumentException {
     }
 
     static String sanitise(Object value) {
-        return Printable.truncate(String.valueOf(value), MAX_VALUE_LENGTH).replaceAll("\\p{Cc}", "?");
+        return Printable.truncate(String.valueOf(value), MAX_VALUE_LENGTH)
+                .replaceAll("\\p{Cc}", "?");
     }
 }
