@@ -10,6 +10,7 @@ import io.faultline.model.SandboxedGuest;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.Resident;
+import io.faultline.model.network.Envelope;
 import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.Observed.OwnObservation;
 
@@ -77,14 +78,19 @@ public final class GuestAudit implements EventWatcher {
                 && guests.containsKey(caller)) {
             checkUp(by);
             if (caller.host() != callee.host()
-                    && !DELIVERY.equals(event.signature())
+                    && !isDelivery(event)
                     && caller.host().network().isDisturbed(caller.host(), callee.host())) {
                 add(Way.BYPASSED_NETWORK, caller, callee + "." + event.signature());
             }
-            if (!callee.host().isUp() && !DELIVERY.equals(event.signature())) {
+            if (!callee.host().isUp() && !isDelivery(event)) {
                 add(Way.ACTED_WHILE_DOWN, callee, event.signature());
             }
         }
+    }
+
+    /// A signature has only simple names, and a user may have a class `Envelope` too.
+    private static boolean isDelivery(PostedEvent event) {
+        return DELIVERY.equals(event.signature()) && event.arguments()[0] instanceof Envelope;
     }
 
     private void observed(Trace.Entry entry) {
