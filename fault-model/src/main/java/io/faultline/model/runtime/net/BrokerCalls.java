@@ -91,6 +91,10 @@ final class BrokerCalls implements BrokerReader.Listener {
                 onUnreadDeliveries(Duration.ZERO);
             }
         }
+        // A client that only checks a queue need not come back.
+        if (reader.hasGivenUp() && !clientStack.names().isClient(client)) {
+            LeaseSigns.timeoutIn(bytes).ifPresent(this::onUnreadDeliveries);
+        }
         bytesWritten += bytes.length;
         return reader.understands();
     }

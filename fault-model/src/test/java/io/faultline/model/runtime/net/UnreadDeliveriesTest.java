@@ -112,6 +112,104 @@ class UnreadDeliveriesTest {
         server.assertNothingAwaited();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "XREADGROUP GROUP billing one STREAMS orders >, 66",
+        "xreadgroup group billing one claim 50000 streams orders >, 106",
+        "PING;XAUTOCLAIM orders billing one 60000 0, 126",
+        "XPENDING orders billing IDLE 40000 - + 10, 86",
+        "XCLAIM orders billing one soon 1-0, 66",
+        "BLMOVE queue working LEFT RIGHT 0, 66"
+    })
+    void aLeaseInRedisIsAwaitedAfterAFault(String commands, int awaitedSeconds) {
+        listenOn(6379);
+        send(resp("PING"));
+        send(resp(commands));
+        endFault();
+        server.assertAwaitedFor(awaitedSeconds, ANY_DELIVERY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "XREADGROUP GROUP billing one NOACK STREAMS orders >",
+                "XREAD STREAMS orders 0",
+                "XPENDING orders billing",
+                "BRPOP queue 0",
+                "SET command XREADGROUP"
+            })
+    void aCommandWithoutALeaseIsNotAwaited(String command) {
+        listenOn(6379);
+        send(resp(command));
+        endFault();
+        server.assertNothingAwaited();
+    }
+
+    private static byte[] resp(String commands) {
+        var text = new StringBuilder();
+        for (var command : commands.split(";")) {
+            var words = command.split(" ");
+            text.append('*').append(words.length).append("\r\n");
+            for (var word : words) {
+                text.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+            }
+        }
+        return text.toString().getBytes(ISO_8859_1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/, AmazonSQS.ReceiveMessage, {}, 66",
+        "/, AmazonSQS.ReceiveMessage, '{\"VisibilityTimeout\": 120}', 126",
+        "/, none, Action=ReceiveMessage&VisibilityTimeout=90, 96",
+        "/v1/projects/shop/subscriptions/billing:pull, none, {}, 66"
+    })
+    void aQueueOverHttpIsAwaitedAfterAFault(String path, String target, String body, int seconds) {
+        post(path, target, body);
+        endFault();
+        server.assertAwaitedFor(seconds, ANY_DELIVERY);
+    }
+
+    @Test
+    void aProducerOverHttpIsNotAwaited() {
+        post("/", "AmazonSQS.SendMessage", "{}");
+        endFault();
+        server.assertNothingAwaited();
+    }
+
+    private void post(String path, String target, String body) {
+        listenOn(9324);
+        send(
+                "POST %s HTTP/1.1\r\nX-Amz-Target: %s\r\nContent-Length: %s\r\n\r\n%s"
+                        .formatted(path, target, body.length(), body)
+                        .getBytes(ISO_8859_1));
+    }
+
+    @Test
+    void aJobThatIsClaimedInSqlIsAwaitedAfterAFault() {
+        query("update jobs set until = $1 where id = (select id from jobs for update skip locked)");
+        endFault();
+        server.assertAwaitedFor(66, ANY_DELIVERY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"SELECT id FROM jobs FOR UPDATE SKIP LOCKED", "UPDATE jobs SET done = true"})
+    void aStatementWithoutALeaseIsNotAwaited(String sql) {
+        query(sql);
+        endFault();
+        server.assertNothingAwaited();
+    }
+
+    /// Sends the startup message and a simple query of PostgreSQL.
+    private void query(String sql) {
+        listenOn(5432);
+        send("\0\0\0\21\0\3\0\0user\0me\0\0".getBytes(ISO_8859_1));
+        var text = (sql + "\0").getBytes(ISO_8859_1);
+        int length = Integer.BYTES + text.length;
+        send(ByteBuffer.allocate(1 + length).put((byte) 'Q').putInt(length).put(text).array());
+    }
+
     @Test
     void aBrokerThatIsReadIsNotAwaitedWithoutAReason() {
         listenOn(9092);
