@@ -20,10 +20,6 @@ import java.util.TreeSet;
 /// Learns from the calls between services where the effects of a call to each are compared: in the
 /// stores that it writes to, as the call itself, or nowhere.
 final class Callees {
-    /// The registered ports of AMQP, NATS, MQTT, Kafka, STOMP and ActiveMQ, with and without TLS.
-    private static final Set<Integer> BROKER_PORTS =
-            Set.of(5671, 5672, 4222, 1883, 8883, 9092, 61_613, 61_616);
-
     private static final String STORED = "only the writes that they cause are compared";
 
     private final EffectSettings settings;
@@ -153,7 +149,7 @@ final class Callees {
 
     static boolean isForBroker(Exchange exchange) {
         return exchange.call().message().isPresent()
-                || BROKER_PORTS.contains(exchange.port())
+                || BrokerSigns.isDefaultPort(exchange.port())
                         && exchange.call().httpMethod().isEmpty()
                         && !exchange.isSql();
     }

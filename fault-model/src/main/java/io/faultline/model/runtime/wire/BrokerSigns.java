@@ -14,8 +14,10 @@ public final class BrokerSigns {
     private static final Set<Integer> BROKER_PORTS =
             Set.of(5671, 5672, 4222, 1883, 8883, 61_613, 61_614, 61_616, 61_617);
 
+    private static final int DEFAULT_KAFKA_PORT = 9092;
+
     /// Other servers use them too, such as H2.
-    private static final Set<Integer> KAFKA_PORTS = Set.of(9092, 9093, 9094);
+    private static final Set<Integer> KAFKA_PORTS = Set.of(DEFAULT_KAFKA_PORT, 9093, 9094);
 
     private static final String HTTP2_START = "PRI * HTTP/2";
 
@@ -29,6 +31,11 @@ public final class BrokerSigns {
     private static final Set<String> HTTP_IDS = Set.of("http/1.1", "h2");
 
     private BrokerSigns() {}
+
+    /// Whether a common broker listens there by default.
+    public static boolean isDefaultPort(int port) {
+        return BROKER_PORTS.contains(port) || port == DEFAULT_KAFKA_PORT;
+    }
 
     /// A server of NATS sends it before the handshake of TLS.
     public static boolean isGreeting(byte[] fromServer) {
