@@ -162,6 +162,7 @@ final class AllowedCalls {
                                     "CompletableFuture.delayedExecutor",
                                     "CompletableFuture.defaultExecutor",
                                     "Gatherers.mapConcurrent",
+"Arrays.parallelSetAll",
                                     "Kronos.after",
                                     "Kronos.timer",
                                     "Kronos.every",
@@ -202,7 +203,8 @@ final class AllowedCalls {
                                     "HttpClient",
                                     "ProcessBuilder",
                                     "Runtime.exec"),
-                    Escape.EXIT, Set.of("System.exit", "Runtime.exit", "Runtime.halt"));
+                    Escape.EXIT, Set.of("System.exit", "Runtime.exit", "Runtime.halt"),
+Escape.UNKNOWN, Set.of("Runtime.freeMemory", "Runtime.totalMemory"));
 
     private AllowedCalls() {}
 

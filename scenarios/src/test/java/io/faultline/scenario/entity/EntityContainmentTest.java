@@ -120,6 +120,9 @@ class EntityContainmentTest {
                         + " CompletableFuture.orTimeout",
                 "CompletableFuture.completedFuture(1).thenRunAsync(() -> {}) | thenRunAsync",
                 "IntStream.range(0, 9).parallel().findAny() | findAny on a parallel stream",
+"Arrays.parallelSetAll(new int[9], i -> i) | Arrays.parallelSetAll",
+"Runtime.getRuntime().freeMemory() | Runtime.freeMemory",
+"Runtime.getRuntime().totalMemory() | Runtime.totalMemory",
                 "java.lang.management.ManagementFactory.getRuntimeMXBean() | not among the"
                         + " deterministic parts"
             })
@@ -139,6 +142,7 @@ class EntityContainmentTest {
                         LocalTime.now(Clock.fixed(now(), ZoneOffset.UTC));
                         CompletableFuture.completedFuture(1).thenRunAsync(() -> {}, Runnable::run).join();
                         IntStream.range(0, 9).parallel().sum();
+                        Arrays.setAll(new int[9], i -> i);
                         java.security.MessageDigest.getInstance("SHA-256").digest(new byte[1])
                         """);
 
