@@ -67,17 +67,18 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
     }
 
     /// The shortage, if the run ran out of memory.
-    public Optional<SimulationOutput.Shortage> shortage(Optional<String> activity) {
+    public Optional<SimulationOutput.Shortage> shortage() {
         return isOutOfMemory
                 ? Optional.of(
                         new SimulationOutput.Shortage(
-                                Runtime.getRuntime().maxMemory(), Optional.empty(), activity))
+                                Runtime.getRuntime().maxMemory(), Optional.empty()))
                 : Optional.empty();
     }
 
     /// Why memory ended a run, and the remedy.
     public static String explainShortage(
-            Outcome outcome, Scenario scenario, SimulationOutput.Shortage shortage) {
+            SimulationOutput output, Scenario scenario, SimulationOutput.Shortage shortage) {
+var outcome = output.outcome();
         long memory = shortage.heap();
         double done =
                 Math.max(
@@ -89,7 +90,7 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
                     .formatted(shortage.cause().get(), (long) Math.ceil(2 * memory / GIGABYTE));
         }
         var suspect =
-                shortage.activity()
+                output.activity()
                         .map(it -> ", with " + it + "; unless that sends or allocates without end,")
                         .orElse(":");
         var remedy =

@@ -125,7 +125,7 @@ final class ProgramMemory implements AutoCloseable {
                 "memory",
                 Optional.of(
                         new SimulationOutput.Shortage(
-                                MAX_HEAP_BYTES, Optional.of(cause), Optional.empty())));
+                                MAX_HEAP_BYTES, Optional.of(cause))));
     }
 
     @Override

@@ -30,6 +30,7 @@ import java.util.SortedMap;
 /// @param refusal the unsupported operation of a program that ended the run, with a remedy
 /// @param memory the memory shortage that ended the run, if any
 /// @param flood the message about the exceeded output limit, if that ended the run
+/// @param activity an entity and its line that were active shortly before the end
 /// @param partings the network partitions
 /// @param diskLosses the data that each power failure discarded from a program's disk, in order
 /// @param requests the requests behind the calls of declared clients
@@ -51,6 +52,7 @@ public record SimulationOutput(
         Optional<String> refusal,
         Optional<Shortage> memory,
         Optional<String> flood,
+Optional<String> activity,
         List<NetworkPartitionState> partings,
         List<DiskLoss> diskLosses,
         RecordedRequests requests,
@@ -66,8 +68,7 @@ public record SimulationOutput(
     ///
     /// @param heap the heap size in bytes
     /// @param cause which program filled the heap and how, with a remedy; empty for a model
-    /// @param activity an entity and its line that were active shortly before
-    public record Shortage(long heap, Optional<String> cause, Optional<String> activity) {}
+    public record Shortage(long heap, Optional<String> cause) {}
 
     /// The empty output of an interrupted run whose worker had to be killed.
     static SimulationOutput ofKilledWorker() {
@@ -100,7 +101,8 @@ public record SimulationOutput(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                partings,
+Optional.empty(),
+partings,
                 List.of(),
                 requests,
                 unconnectedHosts,

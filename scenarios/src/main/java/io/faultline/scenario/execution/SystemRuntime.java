@@ -99,7 +99,7 @@ public sealed class SystemRuntime
         return Optional.empty();
     }
 
-    /// Who was active when a run exhausted the heap, if the system knows.
+    /// Who was active when a run ended, if the system knows. It may have exhausted a limit.
     Optional<String> recentActivity(World world) {
         return Optional.empty();
     }

@@ -30,7 +30,7 @@ record EarlyEnd(FinishedRun run) {
                         inconclusiveResult(
                                 CheckKind.MEMORY,
                                 MemoryWatch.explainShortage(
-                                        output.outcome(), run.scenario(), shortage)))
+                                        output, run.scenario(), shortage)))
                 .orElseGet(() ->
                         inconclusiveResult(
                                 CheckKind.COMPLETION,
@@ -52,10 +52,11 @@ record EarlyEnd(FinishedRun run) {
             return stopped.get();
         }
         return hitEventLimit()
-                ? "the limit of %s was reached at %s; raise limits.events"
+                ? "the limit of %s was reached at %s%s raise limits.events"
                         .formatted(
                                 Quantity.count(run.scenario().limits().events(), "event"),
-                                run.endTime())
+run.endTime(),
+run.output().activity().map(it -> ", with " + it + "; unless that loops without end,").orElse(";"))
                 : "the run ended at " + run.endTime();
     }
 }

@@ -134,6 +134,19 @@ class EntityContainmentTest {
     }
 
     @Test
+    void aLoopOfShortSleepsIsNamedAtTheEventLimit() throws IOException {
+        write("while (true) { sleep(Duration.ofNanos(1)); }");
+        Files.writeString(
+                folder.resolve("scenario.yaml"),
+                "limits: { events: 20000 }\n",
+                StandardOpenOption.APPEND);
+
+        var outcome = command("run", "--out=" + folder.resolve("out"));
+
+        assertThat(outcome.text).contains("the limit of", "with node in Node.java:7");
+    }
+
+    @Test
     void deterministicCodeRunsBesideCodeForTheRealWorld() throws IOException {
         var outcome =
                 run(
