@@ -3,11 +3,9 @@ package io.faultline.model.runtime;
 import io.faultline.model.effect.Change.Operation;
 import io.faultline.model.effect.Change.Subject;
 import io.faultline.model.runtime.StepCalls.Sent;
-import io.faultline.model.runtime.wire.ServedRequest;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,12 +14,6 @@ import java.util.stream.Stream;
 /// Finds the calls that may have changed something left out without naming it, through a trigger, a
 /// cascade, a function or a script.
 final class HiddenWriters {
-    /// The commands of Redis that run Lua and may write.
-    private static final Set<String> SCRIPT_COMMANDS = Set.of("EVAL", "EVALSHA", "FCALL");
-
-    /// The commands of Redis that write any number of keys.
-    private static final Set<String> BULK_COMMANDS = Set.of("MSET", "MSETNX", "DEL", "UNLINK");
-
     private final RecordedCalls calls;
     private final StoredTargets stored;
     private final Set<String> leftOut;
@@ -76,7 +68,7 @@ final class HiddenWriters {
 
     private boolean runsWriterOf(Sent call, String target) {
         if (target.startsWith(StoredTargets.REDIS_PREFIX)) {
-            return call.texts().stream().anyMatch(HiddenWriters::mayWriteAnyKey);
+            return call.mayWriteAnyKey();
         }
         if (routines.isEmpty()) {
             return !call.isRead() || mayCallFunction(call);
@@ -87,14 +79,6 @@ final class HiddenWriters {
                             .anyMatch(it -> routines.get().mayQueryWrite(it, target));
         }
         return call.texts().stream().anyMatch(it -> routines.get().mayChangeWrite(it, target));
-    }
-
-    /// A script can build the name of any key, and only its hash may be on the wire. Of a long
-    /// command, only the first keys are kept.
-    private static boolean mayWriteAnyKey(String command) {
-        var name = command.split(" ", 2)[0].toUpperCase(Locale.ROOT);
-        return SCRIPT_COMMANDS.contains(name)
-                || BULK_COMMANDS.contains(name) && command.length() >= ServedRequest.MAX_TEXT_BYTES;
     }
 
     /// The name of a query keeps the parentheses of a function, unless it omits the function.

@@ -25,10 +25,12 @@ record StepCalls(Set<Sent> calls, Set<Subject> changed) {
 
     /// @param texts the statements or commands with which it writes
     /// @param functions those of SQL that the name of its kind omits
+    /// @param mayWriteAnyKey whether it may write keys of Redis that its texts do not name
     record Sent(
             CallKind kind,
             List<String> texts,
             List<String> functions,
+boolean mayWriteAnyKey,
             boolean isRead,
             Reach reach) {}
 

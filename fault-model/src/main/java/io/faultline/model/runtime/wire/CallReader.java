@@ -39,6 +39,7 @@ public final class CallReader {
     /// @param message present if it goes to or comes from a message broker
     /// @param writes the SQL statements or whole commands of Redis that it executes or commits
     /// @param functions those of SQL that its name omits
+    /// @param mayWriteAnyKey whether it may write keys of Redis that `writes` does not name
     public record Call(
             String name,
             Access access,
@@ -46,14 +47,15 @@ public final class CallReader {
             Optional<BrokerMessage> message,
             List<String> writes,
             Optional<Insertion> insertion,
-            List<String> functions) {
+            List<String> functions,
+boolean mayWriteAnyKey) {
         public Call(
                 String name,
                 Access access,
                 Optional<String> httpMethod,
                 Optional<BrokerMessage> message,
                 List<String> writes) {
-            this(name, access, httpMethod, message, writes, Optional.empty(), List.of());
+            this(name, access, httpMethod, message, writes, Optional.empty(), List.of(), false);
         }
 
         public Call(
@@ -98,7 +100,8 @@ public final class CallReader {
                                 it.message,
                                 it.writes,
                                 it.insertion,
-                                it.functions))
+                                it.functions,
+it.mayWriteAnyKey))
                 .toList();
     }
 
@@ -146,7 +149,8 @@ public final class CallReader {
                     call.message,
                     call.writes,
                     shape.insertion(),
-                    functions);
+functions,
+false);
         }
         var words = request.text().split(" ", 3);
         var verb = words[0].toUpperCase(Locale.ROOT);
@@ -163,8 +167,8 @@ public final class CallReader {
         }
         if (request.syntax() != ServedRequest.Syntax.HTTP) {
             var argument = words.length > 1 ? words[1].toUpperCase(Locale.ROOT) : "";
-            return transaction.classify(
-                    verb, request.text(), List.of(RedisCommands.classify(verb, argument)));
+            boolean isTruncated = request.text().length() >= ServedRequest.MAX_TEXT_BYTES;
+return transaction.classify(verb, request.text(), List.of(RedisCommands.classify(verb, argument, isTruncated)));
         }
         if (Http1Reader.CONNECT.equals(verb)) {
             return new Call(verb, Access.READ); // It only opens a tunnel for another protocol.

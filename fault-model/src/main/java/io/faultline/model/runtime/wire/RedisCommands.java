@@ -39,6 +39,13 @@ final class RedisCommands {
     private static final Set<String> INSPECTIONS =
             Set.of("CONFIG GET", "FUNCTION LIST", "MODULE LIST", "SCRIPT EXISTS");
 
+    /// Those that run Lua and may write. A script can build the name of any key, and only its hash
+    /// may be on the wire.
+    private static final Set<String> SCRIPTS = Set.of("EVAL", "EVALSHA", "FCALL");
+
+    /// Those that write any number of keys.
+    private static final Set<String> BULK_WRITES = Set.of("MSET", "MSETNX", "DEL", "UNLINK");
+
     private RedisCommands() {}
 
     private static Set<String> words(String text) {
@@ -48,7 +55,8 @@ final class RedisCommands {
     /// Both words are in upper case.
     ///
     /// @param argument the first one; empty if there is none
-    static Statement classify(String command, String argument) {
+    /// @param isTruncated whether its text may lack the last arguments
+    static Statement classify(String command, String argument, boolean isTruncated) {
         boolean isRead =
                 READ_ONLY.contains(command)
                         || WITHOUT_DATA.contains(command)
@@ -60,6 +68,7 @@ final class RedisCommands {
                     case "EXEC" -> Action.COMMIT;
                     case "DISCARD", "RESET" -> Action.ROLLBACK;
                     default -> isRead ? Action.READ : Action.WRITE;
-                });
+},
+SCRIPTS.contains(command) || isTruncated && BULK_WRITES.contains(command));
     }
 }

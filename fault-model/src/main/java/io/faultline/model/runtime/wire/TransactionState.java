@@ -19,6 +19,9 @@ final class TransactionState {
 
     private boolean isOpen;
 
+    /// Whether one of those writes [may write any key][Statement#mayWriteAnyKey].
+    private boolean mayWriteAnyKey;
+
     /// The name of the first write since the last beginning or end; null if there is none. It does
     /// not require an open transaction, because MySQL begins one silently without autocommit.
     private String firstWrite;
@@ -33,6 +36,7 @@ final class TransactionState {
         var callName = name;
         boolean hasWritten = false;
         boolean hasCommitted = false;
+boolean reachesAnyKey = false;
         for (var statement : statements) {
             var action = statement.action();
             if (action == Statement.Action.WRITE) {
@@ -41,11 +45,14 @@ final class TransactionState {
                     writes.add(text);
                 }
                 hasCommitted |= !isOpen;
+reachesAnyKey |= statement.mayWriteAnyKey();
+mayWriteAnyKey |= reachesAnyKey;
                 firstWrite = firstWrite == null ? name : firstWrite;
             } else if (action != Statement.Action.READ) {
                 if (action == Statement.Action.COMMIT && firstWrite != null) {
                     hasCommitted = true;
                     committed = List.copyOf(writes);
+reachesAnyKey |= mayWriteAnyKey;
                     callName =
                             earlierWrite == null
                                     ? callName
@@ -53,6 +60,7 @@ final class TransactionState {
                 }
                 isOpen = action == Statement.Action.BEGIN;
                 writes.clear();
+mayWriteAnyKey = false;
                 firstWrite = null;
                 earlierWrite = null;
             }
@@ -65,6 +73,9 @@ final class TransactionState {
                 hasCommitted ? Access.WRITE : Access.UNCOMMITTED,
                 Optional.empty(),
                 Optional.empty(),
-                committed.isEmpty() ? List.of(text) : committed);
+                committed.isEmpty() ? List.of(text) : committed,
+Optional.empty(),
+List.of(),
+reachesAnyKey);
     }
 }
