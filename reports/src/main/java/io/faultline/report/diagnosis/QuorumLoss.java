@@ -132,7 +132,8 @@ public record QuorumLoss() implements Diagnosis {
             var trace = NegligibleFaults.hiddenIn(whole);
             int end = back.orElse(trace.size());
             int min = Integer.MAX_VALUE;
-            var victims = new Victims(trace, end);
+            var victims = new Victims(trace);
+victims.readUntil(end);
             var seen = new ArrayList<Integer>();
             for (int i = gone.getFirst(); i < end; i++) {
                 switch (trace.get(i).what()) {
@@ -214,26 +215,40 @@ public record QuorumLoss() implements Diagnosis {
         }
     }
 
-    /// Who is down, and by crashes and wipes that do not end.
+    /// Who is down, and by crashes and wipes that do not end. One pass serves all gaps of a run.
     private static final class Victims {
         final Set<PartitionId> down = new TreeSet<>();
         final Set<PartitionId> recovered = new TreeSet<>();
-        final Map<InjectionId, List<PartitionId>> crashes = new HashMap<>();
+        final Set<PartitionId> neverRestarted = new TreeSet<>();
         final Map<PartitionId, NodeId> places = new TreeMap<>();
         final Set<NodeId> gone = new HashSet<>(); // asked for members, never iterated
 
-        /// @param end the entry before which they go down; what ends them may come after it
-        Victims(Trace trace, int end) {
-            var course = new Course(trace);
+        private final Course course;
+
+        Victims(Trace trace) {
+            // These are looked up, never iterated.
+            var healed = new HashSet<InjectionId>();
+            var lastReplacements = new HashMap<NodeId, Integer>();
+            for (var entry : trace.only(FaultHealed.class, NodeReplaced.class)) {
+                if (entry.what() instanceof FaultHealed it) {
+                    healed.add(InjectionId.of(it));
+                } else if (entry.what() instanceof NodeReplaced it) {
+                    lastReplacements.put(it.node(), entry.index());
+                }
+            }
+            course = new Course(trace);
             course.on(FaultInjected.class)
                     .then((_, it) -> {
-                        if (ImpactCategory.CRASH.isCausedBy(it)) {
-                            crashes.put(InjectionId.of(it), it.targets());
+                        if (ImpactCategory.CRASH.isCausedBy(it) && !healed.contains(InjectionId.of(it))) {
+neverRestarted.addAll(it.targets());
                         }
                     });
             course.on(PartitionPlaced.class).then((_, it) -> places.put(it.partition(), it.node()));
-            course.on(NodeWiped.class).then((_, it) -> gone.add(it.node()));
-            course.on(NodeReplaced.class).then((_, it) -> gone.remove(it.node()));
+            course.on(NodeWiped.class).then((at, it) -> {
+if (lastReplacements.getOrDefault(it.node(), -1) < at.index()) {
+gone.add(it.node());
+}
+});
             course.on(PartitionDown.class).then((_, it) -> down.add(it.partition()));
             course.on(PartitionUp.class).then((_, it) -> down.remove(it.partition()));
             course.on(LockReserved.class).then((_, it) -> recovered.add(it.partition()));
@@ -242,14 +257,11 @@ public record QuorumLoss() implements Diagnosis {
             course.on(LockTimedOut.class).then((_, it) -> recovered.remove(it.partition()));
             course.on(LockWithdrawn.class).then((_, it) -> recovered.remove(it.partition()));
             course.on(QuorumJudged.class).then((_, it) -> recovered.remove(it.partition()));
-            course.readUntil(end);
-            for (var entry : trace.only(FaultHealed.class, NodeReplaced.class)) {
-                if (entry.what() instanceof FaultHealed healed) {
-                    crashes.remove(InjectionId.of(healed));
-                } else if (entry.index() >= end) {
-                    gone.remove(((NodeReplaced) entry.what()).node());
-                }
             }
+
+        /// @param end the entry before which they go down; what ends them may come after it
+        void readUntil(int end) {
+            course.readUntil(end);
         }
 
         /// Those whose nodes are wiped, and are never replaced.
@@ -264,8 +276,7 @@ public record QuorumLoss() implements Diagnosis {
         /// The other partitions that are down by a crash that does not end, if none of them is
         /// recovered.
         List<PartitionId> crashed() {
-            var dead = new TreeSet<PartitionId>();
-            crashes.values().forEach(dead::addAll);
+            var dead = new TreeSet<>(neverRestarted);
             dead.retainAll(down);
             dead.removeIf(this::isWiped);
             return dead.stream().anyMatch(recovered::contains) ? List.of() : List.copyOf(dead);
@@ -275,28 +286,33 @@ public record QuorumLoss() implements Diagnosis {
     @Override
     public List<Finding> find(History history) {
         var trace = history.significant();
-        var findings = new ArrayList<Finding>();
-        var gone = new ArrayList<Integer>();
+        if (!trace.has(QuorumGone.class)) {
+return List.of();
+}
+var victims = new Victims(trace);
+var findings = new ArrayList<Finding>();
+var gone = new ArrayList<Integer>();
         var course = new Course(trace);
         course.on(QuorumGone.class).then((at, _) -> gone.add(at.index()));
         course.on(QuorumBack.class)
                 .then((at, _) -> {
-                    findings.add(finding(trace, gone, Optional.of(at), history));
+                    findings.add(finding(victims, gone, Optional.of(at), history));
                     gone.clear();
                 });
         course.read();
         if (!gone.isEmpty()) {
-            findings.add(finding(trace, gone, Optional.empty(), history));
+            findings.add(finding(victims, gone, Optional.empty(), history));
         }
         return findings;
     }
 
     private Finding finding(
-            Trace trace, List<Integer> gone, Optional<Trace.Entry> back, History history) {
+            Victims victims, List<Integer> gone, Optional<Trace.Entry> back, History history) {
+var trace = history.significant();
         var first = trace.get(gone.getFirst());
         var to = back.map(Trace.Entry::time).orElse(history.circumstances().end());
         var circumstances = history.circumstancesOf(first.time(), to);
-        var gap = gap(trace, gone, back);
+        var gap = gap(trace, victims, gone, back);
         boolean byOperator = back.filter(entry -> isOperators(trace, entry)).isPresent();
         boolean isFinal =
                 (byOperator || back.isEmpty())
@@ -318,8 +334,8 @@ public record QuorumLoss() implements Diagnosis {
                 gap);
     }
 
-    private static Gap gap(Trace trace, List<Integer> gone, Optional<Trace.Entry> back) {
-        var victims = new Victims(trace, back.map(Trace.Entry::index).orElse(trace.size()));
+    private static Gap gap(Trace trace, Victims victims, List<Integer> gone, Optional<Trace.Entry> back) {
+victims.readUntil(back.map(Trace.Entry::index).orElse(trace.size()));
         var sizes = gone.stream().map(i -> (QuorumGone) trace.get(i).what()).toList();
         return new Gap(
                 List.copyOf(gone),
