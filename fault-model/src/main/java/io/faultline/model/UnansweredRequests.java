@@ -37,8 +37,9 @@ public record UnansweredRequests(
         if (world.partitions().isEmpty() || trace.size() == 0) {
             return;
         }
+        // They come from hash maps. Sorting by every component leaves nothing of that order.
         var open =
-                world.partitions().stream()
+ world.partitions().stream()
                         .flatMap(Partition::openRequests)
                         .sorted(
                                 Comparator.comparing(OpenRequest::since)

@@ -59,8 +59,8 @@ final class RedisCopy implements StoreCopy {
     /// Their oldest entries may be trimmed at any time; looked up, never iterated.
     private final Set<String> streamTables = new HashSet<>();
 
-    /// The types of which the server has trimmed a key, which one is unknown. A write to a full key
-    /// would look unlike the earlier ones. Looked up, never iterated.
+    /// The types for which the server reports trimming, without naming the key. A write to a full
+    /// key would differ from earlier writes. Looked up, never iterated.
     private final Set<String> trimmedTypes = new HashSet<>();
 
     private final IdCounters idCounters = new IdCounters();
@@ -225,7 +225,7 @@ final class RedisCopy implements StoreCopy {
         return fields;
     }
 
-    /// A replica has none of its own.
+    /// Empty for a replica, which only copies the databases of its primary.
     private static List<String> databasesIn(Map<String, String> info, boolean isFullServer) {
         if (!"master".equals(info.get("role"))) {
             return List.of();

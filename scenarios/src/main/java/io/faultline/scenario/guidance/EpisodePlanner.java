@@ -69,6 +69,8 @@ public final class EpisodePlanner {
     /// The same for the long errors.
     private final Deque<Trial> longErrorsQueue = new ArrayDeque<>();
 
+    /// A trial that waits for an episode, with the values by which it is ordered.
+    ///
     /// @param rank 0 for the first attempt at a restart or a regular write of a service. The
     ///   failure of another trial in the same run does not change it
     /// @param attempt the number of earlier attempts

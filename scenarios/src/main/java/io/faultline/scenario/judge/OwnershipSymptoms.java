@@ -25,7 +25,7 @@ import java.util.TreeSet;
 /// Finds the disputes of a model that are not settled when a run ends: a split brain, a job that
 /// runs twice, and a peer that stays excluded.
 final class OwnershipSymptoms {
-    /// A scenario that lets one of these be broken expects two owners or leaders.
+    /// A scenario that tolerates a violation of one of these expects two owners or leaders.
     private static final Set<String> EXCLUSIVITY =
             Set.of(
                     Invariants.NO_SPLIT_BRAIN.key(),

@@ -5,33 +5,33 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// All chance of one run: named, independent streams from one seed.
+/// The randomness of one run: named, independent streams from one seed.
 ///
-/// A stream depends on the seed and on its own name, not on the order in which streams are asked
-/// for, nor on how much another one has given. Name streams by component and purpose
-/// (`network/a->b/jitter`), and what is added later shifts nothing.
+/// A stream depends on the seed and on its own name, not on the order in which streams are
+/// created or on the draws of other streams. Name streams by component and purpose
+/// (`network/a->b/jitter`), so that a new stream changes no existing one.
 ///
 /// **Derivation.** SHA-256 over the seed (8 bytes, big-endian) followed by the name in UTF-8. Bytes
 /// 0 to 7 of the digest, big-endian, are the stream's key. Bytes 8 to 15 with the lowest bit set
 /// are its increment; if fewer than 24 neighbouring bits of that differ, it is XORed with
-/// `0xaaaaaaaaaaaaaaaa` (`mixGamma` in the paper cited at [RandomStream], which says why). This is
-/// part of what makes a seed replay a run: to change it is to change every recorded result.
+/// `0xaaaaaaaaaaaaaaaa` (`mixGamma` in the paper cited at [RandomStream], which says why). Changing
+/// the derivation changes every recorded result.
 ///
-/// For one thread, as a run is.
+/// Not thread-safe.
 public final class RandomStreams {
     private long seed;
     private final MessageDigest sha256 = sha256();
-    private final Map<String, RandomStream> byName = new HashMap<>();
+    private final Map<String, RandomStream> byName = new LinkedHashMap<>();
     private final List<RandomStream> owned = new ArrayList<>();
 
-    /// Every seed is as good as any other, neighbours included.
+    /// Consecutive seeds give independent streams too.
     public RandomStreams(long seed) {
         this.seed = seed;
     }
@@ -61,16 +61,14 @@ public final class RandomStreams {
         return stream;
     }
 
-    /// Has every stream go on as that of its name does from another seed, each at the position
-    /// where it is; streams that are first asked for later are of that seed, too. With the seed
-    /// that it has already, nothing changes.
+    /// Derives every stream again from another seed, and keeps its position. Later streams use that
+    /// seed too. The current seed changes nothing.
     public void reseed(long other) {
         seed = other;
         all().forEach(stream -> stream.continueAs(derive(stream.name)));
     }
 
-    /// How many draws the sequence of each stream has given so far, by name. Keyed draws do not
-    /// count.
+    /// The number of sequential draws from each stream so far, by name. Keyed draws do not count.
     public SortedMap<String, Long> drawn() {
         var drawn = new TreeMap<String, Long>();
         all().forEach(stream -> drawn.put(stream.name.toString(), stream.drawn()));
