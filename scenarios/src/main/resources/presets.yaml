@@ -141,7 +141,7 @@ etcd:
     - https://github.com/etcd-io/etcd/blob/v3.6.14/server/embed/config.go#L1270
     - https://etcd.io/docs/latest/tuning
   noticed: 1900ms
-  documented: "election timeout 1000 ms: a follower starts an election after 10 to 19 ticks of 100 ms, the first of which is partial"
+  documented: "election timeout 1000 ms: a follower starts an election after 10 to 19 ticks of 100 ms, the first of which is partial; etcd refuses to start with an election timeout above 50 s"
   decides:
     - what: "a follower starts an election after a random 10 to 19 whole ticks without hearing from its leader"
       lines: [https://github.com/etcd-io/raft/blob/v3.6.0/raft.go#L2045]

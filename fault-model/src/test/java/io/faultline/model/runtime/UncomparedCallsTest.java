@@ -87,12 +87,15 @@ class UncomparedCallsTest {
                 new Call(sql, Access.WRITE, Optional.empty(), Optional.empty(), List.of(sql)));
     }
 
+    /// Sends commands as their reader classifies them. Those of an `EXEC` form a transaction.
     private void command(String name, String... commands) {
-        send(
-                "api",
-                "redis",
-                new Call(
-                        name, Access.WRITE, Optional.empty(), Optional.empty(), List.of(commands)));
+        var lines = String.join("\r\n", commands);
+        var text = name.startsWith("EXEC") ? "MULTI\r\n" + lines + "\r\nEXEC" : lines;
+        var read =
+                new CallReader(6379, new HttpRoutes())
+                        .readRequests(("*1\r\n$4\r\nPING\r\n" + text + "\r\n").getBytes(UTF_8));
+        assertThat(read.getLast().name()).isEqualTo(name);
+        send("api", "redis", read.getLast());
     }
 
     private void query(String from, String sql) {
@@ -320,7 +323,7 @@ class UncomparedCallsTest {
 
     @Test
     void aTruncatedCommandMayWriteAnUnreadKeyInItsLostPart() {
-        command("MSET", "MSET" + " stock 1".repeat(64));
+        command("MSET", "MSET" + " stock 1000000000000".repeat(30));
         command("DEL", "DEL stock");
         command("SET", "SET stock " + "1".repeat(512));
         post("test", "api", "/buy");

@@ -140,6 +140,27 @@ class QuorumLossTest {
     }
 
     @Test
+    void eachLossHasTheVictimsOfItsOwnTime() {
+        var story =
+                Story.of(5)
+                        .at(10, new NodeWiped(n(4)), new QuorumGone(2, 3))
+                        .at(20, new QuorumBack(3, 3), new NodeReplaced(n(4)))
+                        .at(30, crash(0), new PartitionDown(p(0), DownCause.CRASHED))
+                        .at(40, new QuorumGone(2, 3))
+                        .at(50, new QuorumBack(3, 3))
+                        .at(60, new NodeWiped(n(4)), new QuorumGone(2, 3));
+
+        assertThat(story.diagnosed(new QuorumLoss()))
+                .map(it -> (QuorumLoss.Gap) it.certificate())
+                .allMatch(it -> it.verify(story.trace()))
+                .map(it -> List.of(it.wiped(), it.crashed()))
+                .containsExactly(
+                        List.of(List.of(), List.of()),
+                        List.of(List.of(), List.of(p(0))),
+                        List.of(List.of(p(4)), List.of(p(0))));
+    }
+
+    @Test
     void whatIsOnlyBelievedIsNoLoss() {
         var story = Story.of(5).at(300, new QuorumLost(2, 5));
         assertThat(story.diagnosed(new QuorumLoss())).isEmpty();

@@ -71,6 +71,7 @@ public final class EpisodePlanner {
 
     /// A trial that waits for an episode, with the values by which it is ordered.
     ///
+    /// @param prelude the trial that provokes its call, if that is rare
     /// @param rank 0 for the first attempt at a restart or a regular write of a service. The
     ///   failure of another trial in the same run does not change it
     /// @param attempt the number of earlier attempts
