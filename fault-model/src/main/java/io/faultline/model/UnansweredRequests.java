@@ -39,7 +39,7 @@ public record UnansweredRequests(
         }
         // They come from hash maps. Sorting by every component leaves nothing of that order.
         var open =
- world.partitions().stream()
+                world.partitions().stream()
                         .flatMap(Partition::openRequests)
                         .sorted(
                                 Comparator.comparing(OpenRequest::since)

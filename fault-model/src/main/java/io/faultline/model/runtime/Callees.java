@@ -6,6 +6,7 @@ import io.faultline.model.effect.Omission;
 import io.faultline.model.history.BrokerMessage;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.model.runtime.net.CallLog.Exchange;
+import io.faultline.model.runtime.wire.BrokerSigns;
 
 import java.util.ArrayList;
 import java.util.List;

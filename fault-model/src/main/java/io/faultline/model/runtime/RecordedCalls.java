@@ -78,7 +78,14 @@ final class RecordedCalls {
         examples.merge(kind, exchange, (known, it) -> mayWrite(known) ? known : it);
         var call = exchange.call();
         step.calls()
-                .add(new Sent(kind, call.writes(), call.functions(), call.mayWriteAnyKey(), !mayWrite(exchange), reach));
+                .add(
+                        new Sent(
+                                kind,
+                                call.writes(),
+                                call.functions(),
+                                call.mayWriteAnyKey(),
+                                !mayWrite(exchange),
+                                reach));
     }
 
     boolean isToStore(Exchange exchange) {

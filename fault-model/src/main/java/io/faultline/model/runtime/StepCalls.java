@@ -30,7 +30,7 @@ record StepCalls(Set<Sent> calls, Set<Subject> changed) {
             CallKind kind,
             List<String> texts,
             List<String> functions,
-boolean mayWriteAnyKey,
+            boolean mayWriteAnyKey,
             boolean isRead,
             Reach reach) {}
 

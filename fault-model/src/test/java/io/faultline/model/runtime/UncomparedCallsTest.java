@@ -2,6 +2,8 @@ package io.faultline.model.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.faultline.jdk.GuestReport.TablesRead.Routine;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.effect.Change;

@@ -133,7 +133,7 @@ public record QuorumLoss() implements Diagnosis {
             int end = back.orElse(trace.size());
             int min = Integer.MAX_VALUE;
             var victims = new Victims(trace);
-victims.readUntil(end);
+            victims.readUntil(end);
             var seen = new ArrayList<Integer>();
             for (int i = gone.getFirst(); i < end; i++) {
                 switch (trace.get(i).what()) {
@@ -239,16 +239,18 @@ victims.readUntil(end);
             course = new Course(trace);
             course.on(FaultInjected.class)
                     .then((_, it) -> {
-                        if (ImpactCategory.CRASH.isCausedBy(it) && !healed.contains(InjectionId.of(it))) {
-neverRestarted.addAll(it.targets());
+                        if (ImpactCategory.CRASH.isCausedBy(it)
+                                && !healed.contains(InjectionId.of(it))) {
+                            neverRestarted.addAll(it.targets());
                         }
                     });
             course.on(PartitionPlaced.class).then((_, it) -> places.put(it.partition(), it.node()));
-            course.on(NodeWiped.class).then((at, it) -> {
-if (lastReplacements.getOrDefault(it.node(), -1) < at.index()) {
-gone.add(it.node());
-}
-});
+            course.on(NodeWiped.class)
+                    .then((at, it) -> {
+                        if (lastReplacements.getOrDefault(it.node(), -1) < at.index()) {
+                            gone.add(it.node());
+                        }
+                    });
             course.on(PartitionDown.class).then((_, it) -> down.add(it.partition()));
             course.on(PartitionUp.class).then((_, it) -> down.remove(it.partition()));
             course.on(LockReserved.class).then((_, it) -> recovered.add(it.partition()));
@@ -257,7 +259,7 @@ gone.add(it.node());
             course.on(LockTimedOut.class).then((_, it) -> recovered.remove(it.partition()));
             course.on(LockWithdrawn.class).then((_, it) -> recovered.remove(it.partition()));
             course.on(QuorumJudged.class).then((_, it) -> recovered.remove(it.partition()));
-            }
+        }
 
         /// @param end the entry before which they go down; what ends them may come after it
         void readUntil(int end) {
@@ -287,11 +289,11 @@ gone.add(it.node());
     public List<Finding> find(History history) {
         var trace = history.significant();
         if (!trace.has(QuorumGone.class)) {
-return List.of();
-}
-var victims = new Victims(trace);
-var findings = new ArrayList<Finding>();
-var gone = new ArrayList<Integer>();
+            return List.of();
+        }
+        var victims = new Victims(trace);
+        var findings = new ArrayList<Finding>();
+        var gone = new ArrayList<Integer>();
         var course = new Course(trace);
         course.on(QuorumGone.class).then((at, _) -> gone.add(at.index()));
         course.on(QuorumBack.class)
@@ -308,7 +310,7 @@ var gone = new ArrayList<Integer>();
 
     private Finding finding(
             Victims victims, List<Integer> gone, Optional<Trace.Entry> back, History history) {
-var trace = history.significant();
+        var trace = history.significant();
         var first = trace.get(gone.getFirst());
         var to = back.map(Trace.Entry::time).orElse(history.circumstances().end());
         var circumstances = history.circumstancesOf(first.time(), to);
@@ -334,8 +336,9 @@ var trace = history.significant();
                 gap);
     }
 
-    private static Gap gap(Trace trace, Victims victims, List<Integer> gone, Optional<Trace.Entry> back) {
-victims.readUntil(back.map(Trace.Entry::index).orElse(trace.size()));
+    private static Gap gap(
+            Trace trace, Victims victims, List<Integer> gone, Optional<Trace.Entry> back) {
+        victims.readUntil(back.map(Trace.Entry::index).orElse(trace.size()));
         var sizes = gone.stream().map(i -> (QuorumGone) trace.get(i).what()).toList();
         return new Gap(
                 List.copyOf(gone),

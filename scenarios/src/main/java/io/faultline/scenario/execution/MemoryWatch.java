@@ -1,6 +1,5 @@
 package io.faultline.scenario.execution;
 
-import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
@@ -78,7 +77,7 @@ public final class MemoryWatch implements Consumer<Trace.Entry> {
     /// Why memory ended a run, and the remedy.
     public static String explainShortage(
             SimulationOutput output, Scenario scenario, SimulationOutput.Shortage shortage) {
-var outcome = output.outcome();
+        var outcome = output.outcome();
         long memory = shortage.heap();
         double done =
                 Math.max(

@@ -123,9 +123,7 @@ final class ProgramMemory implements AutoCloseable {
                 "outcome",
                 new Outcome(Outcome.Ending.STOPPED, end, remains.outcome().events()),
                 "memory",
-                Optional.of(
-                        new SimulationOutput.Shortage(
-                                MAX_HEAP_BYTES, Optional.of(cause))));
+                Optional.of(new SimulationOutput.Shortage(MAX_HEAP_BYTES, Optional.of(cause))));
     }
 
     @Override

@@ -29,8 +29,7 @@ record EarlyEnd(FinishedRun run) {
                 .map(shortage ->
                         inconclusiveResult(
                                 CheckKind.MEMORY,
-                                MemoryWatch.explainShortage(
-                                        output, run.scenario(), shortage)))
+                                MemoryWatch.explainShortage(output, run.scenario(), shortage)))
                 .orElseGet(() ->
                         inconclusiveResult(
                                 CheckKind.COMPLETION,
@@ -55,8 +54,12 @@ record EarlyEnd(FinishedRun run) {
                 ? "the limit of %s was reached at %s%s raise limits.events"
                         .formatted(
                                 Quantity.count(run.scenario().limits().events(), "event"),
-run.endTime(),
-run.output().activity().map(it -> ", with " + it + "; unless that loops without end,").orElse(";"))
+                                run.endTime(),
+                                run.output()
+                                        .activity()
+                                        .map(it ->
+                                                ", with " + it + "; unless that loops without end,")
+                                        .orElse(";"))
                 : "the run ended at " + run.endTime();
     }
 }

@@ -25,6 +25,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,9 +121,9 @@ class EntityContainmentTest {
                         + " CompletableFuture.orTimeout",
                 "CompletableFuture.completedFuture(1).thenRunAsync(() -> {}) | thenRunAsync",
                 "IntStream.range(0, 9).parallel().findAny() | findAny on a parallel stream",
-"Arrays.parallelSetAll(new int[9], i -> i) | Arrays.parallelSetAll",
-"Runtime.getRuntime().freeMemory() | Runtime.freeMemory",
-"Runtime.getRuntime().totalMemory() | Runtime.totalMemory",
+                "Arrays.parallelSetAll(new int[9], i -> i) | Arrays.parallelSetAll",
+                "Runtime.getRuntime().freeMemory() | Runtime.freeMemory",
+                "Runtime.getRuntime().totalMemory() | Runtime.totalMemory",
                 "java.lang.management.ManagementFactory.getRuntimeMXBean() | not among the"
                         + " deterministic parts"
             })

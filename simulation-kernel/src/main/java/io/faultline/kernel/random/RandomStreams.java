@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 
 /// The randomness of one run: named, independent streams from one seed.
 ///
-/// A stream depends on the seed and on its own name, not on the order in which streams are
-/// created or on the draws of other streams. Name streams by component and purpose
-/// (`network/a->b/jitter`), so that a new stream changes no existing one.
+/// A stream depends on the seed and on its own name, not on the order in which streams are created
+/// or on the draws of other streams. Name streams by component and purpose (`network/a->b/jitter`),
+/// so that a new stream changes no existing one.
 ///
 /// **Derivation.** SHA-256 over the seed (8 bytes, big-endian) followed by the name in UTF-8. Bytes
 /// 0 to 7 of the digest, big-endian, are the stream's key. Bytes 8 to 15 with the lowest bit set

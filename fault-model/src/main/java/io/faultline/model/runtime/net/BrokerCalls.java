@@ -12,6 +12,7 @@ import io.faultline.model.runtime.wire.BrokerRequest;
 import io.faultline.model.runtime.wire.BrokerSigns;
 import io.faultline.model.runtime.wire.CallReader.Call;
 import io.faultline.model.runtime.wire.GroupRequest;
+import io.faultline.model.runtime.wire.LeaseSigns;
 import io.faultline.model.runtime.wire.StreamMessage;
 
 import java.time.Duration;

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /// Stands in for the deliveries that cannot be read, as behind TLS, in a share group of Kafka or
-/// with a lease on a job. Any fault may have prevented their acknowledgements. A [RedeliveryWindow] that is never resumed
-/// outlasts the default timeouts: 30 s for JetStream and share groups, 45 s for Kafka's other
-/// groups, and 30 s until RabbitMQ's heartbeat finds a restarted host.
+/// with a lease on a job. Any fault may have prevented their acknowledgements. A [RedeliveryWindow]
+/// that is never resumed outlasts the default timeouts: 30 s for JetStream and share groups, 45 s
+/// for Kafka's other groups, and 30 s until RabbitMQ's heartbeat finds a restarted host.
 final class UnreadDeliveries {
     private static final String NAME = "deliver *";
 

@@ -48,7 +48,7 @@ public final class CallReader {
             List<String> writes,
             Optional<Insertion> insertion,
             List<String> functions,
-boolean mayWriteAnyKey) {
+            boolean mayWriteAnyKey) {
         public Call(
                 String name,
                 Access access,
@@ -101,7 +101,7 @@ boolean mayWriteAnyKey) {
                                 it.writes,
                                 it.insertion,
                                 it.functions,
-it.mayWriteAnyKey))
+                                it.mayWriteAnyKey))
                 .toList();
     }
 
@@ -149,8 +149,8 @@ it.mayWriteAnyKey))
                     call.message,
                     call.writes,
                     shape.insertion(),
-functions,
-false);
+                    functions,
+                    false);
         }
         var words = request.text().split(" ", 3);
         var verb = words[0].toUpperCase(Locale.ROOT);
@@ -168,7 +168,10 @@ false);
         if (request.syntax() != ServedRequest.Syntax.HTTP) {
             var argument = words.length > 1 ? words[1].toUpperCase(Locale.ROOT) : "";
             boolean isTruncated = request.text().length() >= ServedRequest.MAX_TEXT_BYTES;
-return transaction.classify(verb, request.text(), List.of(RedisCommands.classify(verb, argument, isTruncated)));
+            return transaction.classify(
+                    verb,
+                    request.text(),
+                    List.of(RedisCommands.classify(verb, argument, isTruncated)));
         }
         if (Http1Reader.CONNECT.equals(verb)) {
             return new Call(verb, Access.READ); // It only opens a tunnel for another protocol.

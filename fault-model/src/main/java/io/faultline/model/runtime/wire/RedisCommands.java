@@ -68,7 +68,7 @@ final class RedisCommands {
                     case "EXEC" -> Action.COMMIT;
                     case "DISCARD", "RESET" -> Action.ROLLBACK;
                     default -> isRead ? Action.READ : Action.WRITE;
-},
-SCRIPTS.contains(command) || isTruncated && BULK_WRITES.contains(command));
+                },
+                SCRIPTS.contains(command) || isTruncated && BULK_WRITES.contains(command));
     }
 }

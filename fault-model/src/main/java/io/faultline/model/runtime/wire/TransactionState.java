@@ -36,7 +36,7 @@ final class TransactionState {
         var callName = name;
         boolean hasWritten = false;
         boolean hasCommitted = false;
-boolean reachesAnyKey = false;
+        boolean reachesAnyKey = false;
         for (var statement : statements) {
             var action = statement.action();
             if (action == Statement.Action.WRITE) {
@@ -45,14 +45,14 @@ boolean reachesAnyKey = false;
                     writes.add(text);
                 }
                 hasCommitted |= !isOpen;
-reachesAnyKey |= statement.mayWriteAnyKey();
-mayWriteAnyKey |= reachesAnyKey;
+                reachesAnyKey |= statement.mayWriteAnyKey();
+                mayWriteAnyKey |= reachesAnyKey;
                 firstWrite = firstWrite == null ? name : firstWrite;
             } else if (action != Statement.Action.READ) {
                 if (action == Statement.Action.COMMIT && firstWrite != null) {
                     hasCommitted = true;
                     committed = List.copyOf(writes);
-reachesAnyKey |= mayWriteAnyKey;
+                    reachesAnyKey |= mayWriteAnyKey;
                     callName =
                             earlierWrite == null
                                     ? callName
@@ -60,7 +60,7 @@ reachesAnyKey |= mayWriteAnyKey;
                 }
                 isOpen = action == Statement.Action.BEGIN;
                 writes.clear();
-mayWriteAnyKey = false;
+                mayWriteAnyKey = false;
                 firstWrite = null;
                 earlierWrite = null;
             }
@@ -74,8 +74,8 @@ mayWriteAnyKey = false;
                 Optional.empty(),
                 Optional.empty(),
                 committed.isEmpty() ? List.of(text) : committed,
-Optional.empty(),
-List.of(),
-reachesAnyKey);
+                Optional.empty(),
+                List.of(),
+                reachesAnyKey);
     }
 }
