@@ -136,7 +136,7 @@ class EntityContainmentTest {
 
     @Test
     void aLoopOfShortSleepsIsNamedAtTheEventLimit() throws IOException {
-        write("while (true) { sleep(Duration.ofNanos(1)); }");
+        write("while (true) sleep(Duration.ofNanos(1))");
         Files.writeString(
                 folder.resolve("scenario.yaml"),
                 "limits: { events: 20000 }\n",
