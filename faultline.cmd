@@ -89,8 +89,8 @@ if defined checksum set "store=-Dfaultline.cache=%stored%"
 set "load="
 if exist "%stored%" set load="-XX:AOTCache=%stored%"
 
-rem The first seconds of a JVM go into compiling. What is known to be short does without the second compiler. Other
-rem single runs take from the cache which methods to compile at once, and leave those with the first compiler until they
+rem The first seconds of a JVM go into compiling. What is known to be short does without C2. Other
+rem single runs take from the cache which methods to compile at once, and leave those with C1 until they
 rem have been called 131072 times. Searches and the like gain nothing by that.
 set "untrained=-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
 set "trained=-XX:Tier2InvokeNotifyFreqLog=17 -XX:Tier2BackedgeNotifyFreqLog=20"
@@ -99,7 +99,7 @@ if "%~1"=="run" set "compiler=%trained%"
 if "%~1"=="replay" set "compiler=%trained%"
 call :short %* && set "compiler=%untrained% -XX:TieredStopAtLevel=1 -XX:Tier3BackEdgeThreshold=3000"
 
-rem Where runs keep all processors busy, the second compiler takes its time from them. So it compiles only what is
+rem Where runs keep all processors busy, C2 takes its time from them. So it compiles only what is
 rem called very often, and in smaller pieces.
 set "sparing=-XX:FreqInlineSize=100 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=3000"
 set "sparing=%sparing% -XX:Tier4CompileThreshold=80000 -XX:Tier4BackEdgeThreshold=200000"

@@ -1,10 +1,10 @@
 package io.faultline.report.invariant.history;
-import java.util.Collections;
 
 import io.faultline.report.invariant.history.Digraph.Arc;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
