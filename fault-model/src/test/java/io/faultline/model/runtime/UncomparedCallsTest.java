@@ -23,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -268,7 +267,7 @@ class UncomparedCallsTest {
         compared = Set.of("notes");
         var reader = new CallReader(5432, new HttpRoutes());
         reader.readRequests(ByteBuffer.allocate(9).putInt(9).putInt(3 << 16).array()); // start-up
-        var text = (sql + "\0").getBytes(StandardCharsets.UTF_8);
+        var text = (sql + "\0").getBytes(UTF_8);
         var query =
                 ByteBuffer.allocate(5 + text.length)
                         .put((byte) 'Q')
