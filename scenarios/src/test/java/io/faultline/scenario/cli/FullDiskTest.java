@@ -31,7 +31,8 @@ class FullDiskTest {
                 "runs.csv       | sweep worked/sc-01-counting --vary phases.quiet=5s --repeat 1",
                 "sweep.json     | sweep worked/sc-01-counting --vary phases.quiet=5s --repeat 1",
                 "tune.json      | tune worked/sc-01-counting --vary phases.quiet=5s --repeat 1",
-                "explain.json   | explain failures/tight-timeouts --rolls 1 --pairs 0",
+                "explain.json   | explain failures/tight-timeouts --counterfactual --rolls 1"
+                        + " --pairs 0",
                 "shrunk.yaml    | shrink failures/load-transfer --budget 1s",
             })
     void aFailedWriteNamesTheFileAndExitsWith74(String file, String command) throws IOException {
