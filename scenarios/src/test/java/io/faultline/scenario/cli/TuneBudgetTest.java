@@ -74,6 +74,7 @@ class TuneBudgetTest {
 
     /// A thousand values with a Pareto tail, in milliseconds.
     @ParameterizedTest
+    @Tag("extended")
     @CsvSource({"10h, true", "2s, false"})
     void aGoalCountsOnlyIfTheRunsHaveTheRandomFaults(String between, boolean isTooRare)
             throws IOException {

@@ -50,6 +50,7 @@ class ClientVerdictsTest {
     }
 
     @ParameterizedTest
+    @Tag("extended")
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '`',

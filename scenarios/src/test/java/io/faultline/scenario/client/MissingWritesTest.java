@@ -11,6 +11,7 @@ import io.faultline.scenario.ServerScenarios;
 import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.client.JobService.Behaviour;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,7 @@ class MissingWritesTest {
     }
 
     @Test
+    @Tag("extended")
     void theExplainCommandNamesTheHostThatFellSilent() {
         var causes =
                 run(Behaviour.STUCK, "settleWithin: 0s")
@@ -130,6 +132,7 @@ class MissingWritesTest {
     }
 
     @Test
+    @Tag("extended")
     void aQueueThatBlocksWithoutAFaultIsStuck() {
         var scenario = RecordCopier.in(scenario(Behaviour.STUCK, "", "", ""), "faults", List.of());
 

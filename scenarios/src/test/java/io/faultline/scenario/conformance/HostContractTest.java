@@ -48,6 +48,7 @@ class HostContractTest {
 
     /// These scripts make the system calls that Java has no method for.
     @ParameterizedTest
+    @Tag("extended")
     @ValueSource(strings = {"files.py", "sockets.py", "processes.py", "general.py"})
     void aNativeHostAgreesWithLinux(String script) {
         var command = List.of("/usr/bin/python3", "-B", script);

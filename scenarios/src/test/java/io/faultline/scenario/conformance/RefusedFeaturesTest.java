@@ -60,6 +60,7 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
     }
 
     @Test
+    @Tag("extended")
     void aRefusedRequiredSystemCallMakesTheRunInconclusiveButTheViolationIsShown() {
         var run = run(SEMGET, "");
 

@@ -122,6 +122,7 @@ class HealthCheckTest {
     }
 
     @ParameterizedTest
+    @Tag("extended")
     @CsvSource(
             delimiter = '|',
             value = {

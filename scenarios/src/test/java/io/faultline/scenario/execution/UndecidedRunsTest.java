@@ -12,6 +12,7 @@ import io.faultline.scenario.InlineRuns;
 import io.faultline.scenario.RelapsingServer;
 import io.faultline.scenario.ScriptedProgram;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class UndecidedRunsTest {
     }
 
     @Test
+    @Tag("extended")
     void sessionsResumeTheirLoadUntilAPartialOutageIsCertain() {
         var result = runWithKill("half-failing", SESSIONS);
 

@@ -484,6 +484,7 @@ class FaultVariantsTest {
     }
 
     @ParameterizedTest(name = "{0}")
+    @Tag("extended")
     @MethodSource("harmlessAdditions")
     void aHarmlessFaultChangesNoVerdict(Variant variant) {
         assertSameExitCode(variant, variant.changed.run());

@@ -58,6 +58,7 @@ class CachedStepsTest {
     }
 
     @Test
+    @Tag("extended")
     void everySeedStartsFromTheSameResultUntilAFileThatTheStepReadChanges() throws IOException {
         var sketch = sketchWithStep(STEP);
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.faultline.scenario.LaunchedPrograms;
 import io.faultline.scenario.ScenarioException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ class StartDateTest {
     }
 
     @Test
+    @Tag("extended")
     void aNotYetValidCertificateGetsAHintToSetTheStartDate() throws IOException {
         var program = "  app: { main: %s }\n".formatted(Client.class.getName());
         assertThat(LaunchedPrograms.run(directory, program).summary())

@@ -166,6 +166,7 @@ class RemedySearchTest {
     }
 
     @Test
+    @Tag("extended")
     void aChangeThatLeavesTheSplitBrainOrStopsAllRecoveriesIsNoRemedy() {
         var explained = Explained.quickly("museum/akka-auto-down", Map.of());
 
