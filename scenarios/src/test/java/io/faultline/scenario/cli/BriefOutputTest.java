@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class BriefOutputTest {
     }
 
     @Test
+    @Tag("extended")
     void explainPrintsWhatStopsAFailureAndKeepsItsAnalysesForThePage() {
         var text = print("explain", "failures/zone-outage");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.report.json.Json;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,7 @@ class ExplainCommandTest {
     }
 
     @Test
+    @Tag("extended")
     void theNumberOfJobsChangesNothing() {
         var one = Cli.run("explain", file, "--rolls", "4", "--jobs", "1", "--out", out("one"));
         var two = Cli.run("explain", file, "--rolls", "4", "--jobs", "3", "--out", out("two"));

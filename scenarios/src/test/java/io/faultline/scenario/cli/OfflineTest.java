@@ -12,6 +12,7 @@ import io.faultline.toolchain.image.TestRegistry;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class OfflineTest {
     }
 
     @Test
+    @Tag("extended")
     void theVariableAppliesToInit() throws IOException {
         Files.writeString(
                 directory.resolve("compose.yaml"),

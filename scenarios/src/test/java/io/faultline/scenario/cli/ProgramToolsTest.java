@@ -49,6 +49,7 @@ class ProgramToolsTest {
     }
 
     @Test
+    @Tag("extended")
     void theDeterminismCheckFindsIdenticalRunsInTwoJvms() {
         assertThat(Cli.run("check", file, "--determinism"))
                 .returns(0, Cli::code)

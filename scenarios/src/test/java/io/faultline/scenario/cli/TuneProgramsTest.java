@@ -115,6 +115,7 @@ class TuneProgramsTest {
     }
 
     @Test
+    @Tag("extended")
     void tuneDerivesMissingTimeoutValuesFromTheLatenciesOfAttempts() throws IOException {
         Files.writeString(folder.resolve("s.yaml"), SCENARIO.replace("for: 700ms", "for: 70ms"));
 

@@ -110,6 +110,7 @@ class ClientVerdictsTest {
     }
 
     @Test
+    @Tag("extended")
     void aShortRunGoesOnUntilItsFailingWritesAreAViolation() {
         var run = runItemOperations(Behaviour.UNAVAILABLE_FOR_WRITES, SHORT_PHASES);
 

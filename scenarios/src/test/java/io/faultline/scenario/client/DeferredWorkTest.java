@@ -57,6 +57,7 @@ class DeferredWorkTest {
     }
 
     @Test
+    @Tag("extended")
     void aBacklogThatDrainsSlowlyIsNoFailure() {
         assertEnds(run(Worker.STEADY, OPEN_LOOP, PAUSE, NEVER_METASTABLE), 0, "not found");
     }

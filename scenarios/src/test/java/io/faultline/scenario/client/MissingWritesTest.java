@@ -45,6 +45,7 @@ class MissingWritesTest {
     }
 
     @ParameterizedTest
+    @Tag("extended")
     @CsvSource(
             delimiter = '|',
             textBlock =

@@ -73,6 +73,7 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
     }
 
     @Test
+    @Tag("extended")
     void aSystemCallListedInAllowUnsupportedDoesNotExcuseAViolation() {
         assertThat(run(SEMGET, "allowUnsupported: [semget]").result().verdict().answer())
                 .isEqualTo(Answer.VIOLATED);

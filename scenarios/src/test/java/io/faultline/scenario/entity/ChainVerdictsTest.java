@@ -88,6 +88,7 @@ class ChainVerdictsTest {
     }
 
     @Test
+    @Tag("extended")
     void aDeadLastTierNeverHolds() {
         var dead = healthy().fault("{ at: 5s, crash: { nodes: [db] } }");
 

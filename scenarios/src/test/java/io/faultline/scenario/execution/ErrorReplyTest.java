@@ -48,6 +48,7 @@ class ErrorReplyTest {
     }
 
     @ParameterizedTest
+    @Tag("extended")
     @CsvSource({
         "plain, false",
         "plain, true",

@@ -121,6 +121,7 @@ class UndecidedRunsTest {
 
     /// The baseline is clean, has one error, or is empty.
     @ParameterizedTest
+    @Tag("extended")
     @CsvSource({"half-refusing, 8s", "'half-refusing, one-error', 8s", "half-refusing, 0s"})
     void lastingRefusalsAreNoRecovery(String arguments, String killTime) {
         var progress = progressAfterKill(arguments, killTime);
@@ -180,6 +181,7 @@ class UndecidedRunsTest {
     }
 
     @Test
+    @Tag("extended")
     void aWaitingClientGetsItsWholeBound() {
         var progress = InlineRuns.judgement(runWithKill("deaf", SESSIONS), "clients make progress");
 

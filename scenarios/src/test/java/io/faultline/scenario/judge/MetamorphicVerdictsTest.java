@@ -231,6 +231,7 @@ class MetamorphicVerdictsTest {
     }
 
     @ParameterizedTest(name = "{0}, defective: {1}, {2}, {3}")
+    @Tag("slow")
     @MethodSource("programs")
     void programsKeepTheirVerdictAndDiagnosis(
             Example example, boolean isDefective, Set<Change> changes, int choice) {

@@ -106,6 +106,7 @@ class ProgramDiagnosesTest {
     }
 
     @Test
+    @Tag("extended")
     void aLivenessProbeThatIsFasterThanTheStartIsARecoveryLivelock() {
         assertThat(verifiedFinding(runWithRestarts("0s"), "recovery-livelock{spinning}").sentence())
                 .isEqualTo(

@@ -12,6 +12,7 @@ import io.faultline.model.history.Operation;
 import io.faultline.report.Result;
 import io.faultline.scenario.InlineRuns;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -213,6 +214,7 @@ class StalledEntitiesTest {
     }
 
     @ParameterizedTest
+    @Tag("extended")
     @ValueSource(booleans = {true, false})
     void oneKeyAmongManyMustNotStayLocked(boolean isDefective) {
         var result =
@@ -415,6 +417,7 @@ class StalledEntitiesTest {
     }
 
     @ParameterizedTest
+    @Tag("extended")
     @ValueSource(strings = {"boolean", "enum", "record", "code", "text", "number", "reply"})
     void anErrorThatIsReturnedAsAValueMustEnd(String form) {
         assertBrokenOnlyIf(true, runTable(form, true), "before the faults, but never since");

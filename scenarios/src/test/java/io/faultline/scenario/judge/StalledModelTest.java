@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.report.Result;
 import io.faultline.scenario.InlineRuns;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +24,7 @@ class StalledModelTest {
     }
 
     @ParameterizedTest
+    @Tag("extended")
     @CsvSource({"100, true", "1.5, false"})
     void barrierRoundsMustComplete(double slowdown, boolean isBroken) {
         var result =

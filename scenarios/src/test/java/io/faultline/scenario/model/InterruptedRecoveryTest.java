@@ -19,6 +19,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
@@ -37,6 +38,7 @@ class InterruptedRecoveryTest {
     }
 
     @Test
+    @Tag("extended")
     void aNewLeaderDoesNotActOnTheStaleViewOfAPausedShard() {
         var scenario =
                 scenario(

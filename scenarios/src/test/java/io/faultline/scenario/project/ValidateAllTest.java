@@ -88,6 +88,7 @@ class ValidateAllTest {
     }
 
     @ParameterizedTest
+    @Tag("extended")
     @CsvSource({
         "code/main/java/Kernel.java, soak swarm",
         "faults/Crash.java, swarm",
@@ -112,6 +113,7 @@ class ValidateAllTest {
     }
 
     @Test
+    @Tag("extended")
     void aReleaseCandidateRepeatsEveryStepThatRanOnAnotherCommit() throws Exception {
         assertThat(runShell(".ci/validate-all; rm target/calls; " + GIT_COMMIT_COMMAND).code())
                 .isZero();
