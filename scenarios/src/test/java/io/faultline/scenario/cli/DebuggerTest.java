@@ -182,7 +182,6 @@ class DebuggerTest {
     }
 
     @Test
-    @Tag("extended")
     void invalidOptionsAreRejected() throws IOException {
         assertRejected("--at must be used with --debug", resultsDirectory, "--at", "1s");
         assertRejected(

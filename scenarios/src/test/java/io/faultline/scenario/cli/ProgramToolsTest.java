@@ -49,7 +49,6 @@ class ProgramToolsTest {
     }
 
     @Test
-    @Tag("extended")
     void theDeterminismCheckFindsIdenticalRunsInTwoJvms() {
         assertThat(Cli.run("check", file, "--determinism"))
                 .returns(0, Cli::code)
