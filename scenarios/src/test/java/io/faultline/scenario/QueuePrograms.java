@@ -13,9 +13,10 @@ import java.nio.file.Path;
 /// A `broker` that delivers a job each second in the protocol of JetStream until it is
 /// acknowledged, a `worker` that prints the jobs, and a `publisher` that repeats a job until the
 /// broker has confirmed it. A `slow` worker takes a while before it acknowledges a job, a `hasty`
-/// one after that, and a `silent` one acknowledges nothing. Right after it has acknowledged a job,
-/// an `eager` one publishes it and a `filing` one writes it to a file. A second argument is the
-/// broker's `ack_wait` in seconds, and a third the settings of the consumer.
+/// one after that, and a `silent` one acknowledges nothing. Nor does a `late` one, which looks up
+/// its consumer only after a delivery. Right after it has acknowledged a job, an `eager` one
+/// publishes it and a `filing` one writes it to a file. A second argument is the broker's
+/// `ack_wait` in seconds, and a third the settings of the consumer.
 public final class QueuePrograms {
     private static final int PORT = 4222;
 
@@ -53,9 +54,7 @@ public final class QueuePrograms {
     private static void work(String kind, Socket socket, BufferedReader in)
             throws IOException, InterruptedException {
         if ("slow".equals(kind)) {
-            send(socket, "PUB $JS.API.CONSUMER.INFO.jobs.w _INBOX.a.2 0\r\n\r\n");
-            in.readLine();
-            in.readLine();
+            lookUpConsumer(socket, in);
         }
         send(socket, "SUB jobs 2\r\n");
         for (var line = in.readLine(); line != null; line = in.readLine()) {
@@ -76,10 +75,19 @@ public final class QueuePrograms {
             if ("slow".equals(kind)) {
                 Thread.sleep(500); // virtual time
             }
+            if ("late".equals(kind)) {
+                lookUpConsumer(socket, in);
+            }
             if ("slow".equals(kind) || "worker".equals(kind)) {
                 send(socket, ack);
             }
         }
+    }
+
+    private static void lookUpConsumer(Socket socket, BufferedReader in) throws IOException {
+        send(socket, "PUB $JS.API.CONSUMER.INFO.jobs.w _INBOX.a.2 0\r\n\r\n");
+        in.readLine();
+        in.readLine();
     }
 
     /// Real clients read the clock often, which takes a few microseconds within one step.

@@ -122,6 +122,8 @@ class BrokerFaultsTest {
                     slow   | "ack_policy":"explicit","max_deliver":1 | false
                     worker | "ack_policy":"explicit"                 | true
                     silent | "ack_policy":"none"                     | false
+                    late   | "ack_policy":"none"                     | false
+                    late   | "ack_policy":"explicit"                 | true
                     """)
     void aRunIsInconclusiveOnlyIfAMessageThatIsDueNeverComes(
             String worker, String config, boolean isInconclusive) {

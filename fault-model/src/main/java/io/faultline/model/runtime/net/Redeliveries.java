@@ -244,7 +244,11 @@ final class Redeliveries {
         }
     }
 
+    /// The first deliveries to a push consumer may precede the reply that describes it.
     private boolean needsAcknowledgements(Consumer consumer) {
-        return destinations.policyOf(consumer).isPresent() || acknowledging.contains(consumer);
+        return destinations
+                .policyOf(consumer)
+                .map(it -> it.maxDeliveries() > 1)
+                .orElse(acknowledging.contains(consumer));
     }
 }
