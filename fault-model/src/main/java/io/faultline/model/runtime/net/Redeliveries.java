@@ -81,7 +81,9 @@ final class Redeliveries {
     /// Implements [UnreadDeliveries#add].
     void onUnread(NodeId broker, NodeId client, Duration timeout) {
         followFaults();
-        unread.add(broker, client, timeout);
+        if (unread.add(broker, client, timeout)) {
+            annotate();
+        }
     }
 
     private void followFaults() {

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /// Recognises the requests with which a worker leases a job from Redis, an SQL table or an HTTP
@@ -23,8 +24,10 @@ public final class LeaseSigns {
     private static final Pattern VISIBILITY_SECONDS =
             Pattern.compile("VISIBILITYTIMEOUT(?:=|\"\\s*:\\s*)(\\d{1,9})");
 
-    /// The lock of a mere `SELECT` ends with its connection.
-    private static final Pattern SQL_UPDATE = Pattern.compile("\\sSET\\s");
+    /// A literal of PostgreSQL, as in `INTERVAL '2 minutes'`, or of MariaDB, as in `INTERVAL 2
+    /// MINUTE`.
+    private static final Pattern SQL_INTERVAL =
+            Pattern.compile("INTERVAL\\s*'?(\\d{1,6})'?\\s*(S|MIN|H)");
 
     /// In `XCLAIM` and `XAUTOCLAIM`, it follows the key, the group and the consumer.
     private static final int MIN_IDLE_INDEX = 4;
@@ -41,8 +44,8 @@ public final class LeaseSigns {
             return inRedis(fromClient, length);
         }
         var text = new String(fromClient, 0, length, ISO_8859_1).toUpperCase(Locale.ROOT);
-        if (text.contains("SKIP LOCKED") && SQL_UPDATE.matcher(text).find()) {
-            return Optional.of(Duration.ZERO);
+        if (text.contains("SKIP LOCKED")) {
+            return Optional.of(longestInterval(text));
         }
         for (var receive : HTTP_RECEIVES) {
             if (text.contains(receive)) {
@@ -52,6 +55,20 @@ public final class LeaseSigns {
             }
         }
         return Optional.empty();
+    }
+
+    private static Duration longestInterval(String sql) {
+        long longest = 0;
+        for (var interval = SQL_INTERVAL.matcher(sql); interval.find(); ) {
+            var unit =
+                    switch (interval.group(2)) {
+                        case "H" -> TimeUnit.HOURS;
+                        case "MIN" -> TimeUnit.MINUTES;
+                        default -> TimeUnit.SECONDS;
+                    };
+            longest = Math.max(longest, unit.toSeconds(Long.parseLong(interval.group(1))));
+        }
+        return Duration.ofSeconds(longest);
     }
 
     private static Optional<Duration> inRedis(byte[] bytes, int length) {

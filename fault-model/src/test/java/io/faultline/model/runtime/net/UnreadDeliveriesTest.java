@@ -186,17 +186,37 @@ class UnreadDeliveriesTest {
     }
 
     @Test
-    void aJobThatIsClaimedInSqlIsAwaitedAfterAFault() {
-        query("update jobs set until = $1 where id = (select id from jobs for update skip locked)");
+    void aTimeoutThatIsFirstNamedAfterTheFaultCountsFromTheFault() {
+        listenOn(6379);
+        send(resp("XREADGROUP GROUP billing one STREAMS orders >"));
         endFault();
-        server.assertAwaitedFor(66, ANY_DELIVERY);
+        lan.advanceTime(10_000);
+
+        send(resp("XAUTOCLAIM orders billing one 60000 0"));
+
+        server.assertAwaitedFor(116, ANY_DELIVERY);
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"SELECT id FROM jobs FOR UPDATE SKIP LOCKED", "UPDATE jobs SET done = true"})
-    void aStatementWithoutALeaseIsNotAwaited(String sql) {
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    update jobs set until = $1 where id = (select id from jobs for update skip locked) | 66
+                    select id from jobs where at < now() - interval '2 minutes' for update skip locked | 126
+                    SELECT id FROM jobs WHERE at < NOW() - INTERVAL 90 SECOND FOR UPDATE SKIP LOCKED   | 96
+                    """)
+    void aJobThatIsClaimedInSqlIsAwaitedAfterAFault(String sql, int seconds) {
         query(sql);
+        endFault();
+
+        server.assertAwaitedFor(seconds, ANY_DELIVERY);
+    }
+
+    @Test
+    void aStatementWithoutALeaseIsNotAwaited() {
+        query("UPDATE jobs SET done = true");
         endFault();
         server.assertNothingAwaited();
     }
