@@ -24,7 +24,8 @@ public record Degradation(Baseline baseline, List<TimedCall> calls) {
 
     private static final double SIGNIFICANCE = 0.001;
 
-    /// A rise of the bad share by this much needs only the weaker significance.
+    /// A rise of the bad share by this much needs only the weaker significance, if the share also
+    /// doubles. A share that was already high differs by as much between short samples.
     private static final double LARGE_RISE = 0.2;
 
     private static final double LARGE_RISE_SIGNIFICANCE = 0.01;
@@ -106,8 +107,9 @@ public record Degradation(Baseline baseline, List<TimedCall> calls) {
     /// Whether chance does not explain it. Otherwise the baseline has no bad call, but is too
     /// short.
     public boolean isSignificant() {
+        boolean isLarge = rise() >= Math.max(LARGE_RISE, baseline.badShare(baseline.calls()));
         return pValue(baseline.calls(), laterHalf())
-                < (rise() >= LARGE_RISE ? LARGE_RISE_SIGNIFICANCE : SIGNIFICANCE);
+                < (isLarge ? LARGE_RISE_SIGNIFICANCE : SIGNIFICANCE);
     }
 
     /// Fisher's exact test, one-sided.

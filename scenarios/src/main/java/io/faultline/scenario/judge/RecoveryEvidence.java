@@ -25,12 +25,15 @@ record RecoveryEvidence(
         long allowedWaitNanos,
         long maxPendingNanos) {
 
+    /// Less likely refusals in a row are not those that the client has always had.
+    private static final double MIN_CHANCE = 0.001;
+
     /// Describes a series whose last calls fail, hang or are refused.
     Optional<String> describeFailingCalls() {
         for (var calls : series) {
             var failed = lastFailures(calls);
             // A single failure after a success is the system's error rate, which has a baseline.
-            if (failed.size() > (hasSucceeded(calls) ? 1 : 0)) {
+            if (failed.size() > (hasSucceeded(calls) ? 1 : 0) && !areUsualRefusals(failed, calls)) {
                 return Optional.of(
                         "the last %s of %s failed, at %s with '%s'"
                                 .formatted(
@@ -80,6 +83,25 @@ record RecoveryEvidence(
                 .filter(it -> it.ending() == Ending.FAILED)
                 .toList()
                 .reversed();
+    }
+
+    /// A client that picks its server at random is refused by every follower, often in a row.
+    private boolean areUsualRefusals(List<TimedCall> last, CallSeries calls) {
+        if (!hasSucceeded(calls) || !last.stream().allMatch(RecoveryEvidence::isRefused)) {
+            return false;
+        }
+        long until = Math.min(disruptions.firstFaultTime(), lastSuccess(calls));
+        var earlier =
+                calls.attempts().stream()
+                        .dropWhile(it -> !it.isSuccess())
+                        .filter(it -> it.toNanos() <= until)
+                        .toList();
+        long refused = earlier.stream().filter(RecoveryEvidence::isRefused).count();
+        return Math.pow((double) refused / Math.max(1, earlier.size()), last.size()) >= MIN_CHANCE;
+    }
+
+    private static boolean isRefused(TimedCall call) {
+        return call.call().status() == Status.REFUSED;
     }
 
     private long lastSuccess(CallSeries calls) {
