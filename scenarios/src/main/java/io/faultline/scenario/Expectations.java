@@ -127,11 +127,9 @@ public record Expectations(
         return sometimes.contains(label) || tolerates.contains(label);
     }
 
-    /// Whether `observed` asks for an entry of the trace.
-    public boolean expects(Trace.Entry entry) {
+    /// Whether `observed` asks for an entry of the trace, at its time.
+    public boolean expects(Trace.Entry entry, Phases phases) {
         return observed.stream()
-                .anyMatch(it ->
-                        it.count().orElse(1) > 0
-                                && it.pattern().matches(entry.what(), entry.actor(), it.by()));
+                .anyMatch(it -> it.count().orElse(1) > 0 && it.matches(entry, phases));
     }
 }

@@ -312,7 +312,7 @@ public record Run(Result result, SimulationOutput remains) {
                 host ->
                         finished.history()
                                 .programs()
-                                .filter(it -> it.mayEnd(host, scenario.expect()::expects))
+                                .filter(it -> it.mayEnd(host, finished::expects))
                                 .isPresent();
         assert Contradictions.in(result, mayEnd).isEmpty() : Contradictions.in(result, mayEnd);
         return new Run(result, remains);

@@ -80,6 +80,11 @@ public record FinishedRun(
         return scenario.expect();
     }
 
+    /// Whether `expect.observed` asks for this entry.
+    public boolean expects(Trace.Entry entry) {
+        return expectations().expects(entry, scenario().phases());
+    }
+
     SimTime endTime() {
         return output.outcome().clock();
     }

@@ -189,7 +189,7 @@ final class HostSymptoms {
             return true;
         }
         for (var life : timeline.lives(host).reversed()) {
-            if (life.exit() >= 0 && expect.expects(run.trace().get(life.exit()))) {
+            if (life.exit() >= 0 && run.expects(run.trace().get(life.exit()))) {
                 return true;
             }
             if (history.hasFailed(life)) {

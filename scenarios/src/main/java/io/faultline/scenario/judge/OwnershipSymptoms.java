@@ -68,7 +68,7 @@ final class OwnershipSymptoms {
         course.on(PeersExcluded.class)
                 .then((entry, it) -> {
                     for (var node : it.nodes()) {
-                        if (!run.expectations().expects(entry) && !faults.hit(node)) {
+                        if (!run.expects(entry) && !faults.hit(node)) {
                             excluders
                                     .computeIfAbsent(node.name(), _ -> new LinkedHashSet<>())
                                     .add(it.peer());

@@ -77,7 +77,9 @@ final class ProgramsReturn {
 
     /// Whether a program is a client, or the scenario expects its exit.
     private boolean mayEnd(String host) {
-        return history.programs().orElseThrow().mayEnd(host, scenario.expect()::expects);
+        return history.programs()
+                .orElseThrow()
+                .mayEnd(host, exit -> scenario.expect().expects(exit, scenario.phases()));
     }
 
     static boolean appliesTo(Eventually expected, History history) {

@@ -69,7 +69,7 @@ final class ShardSymptoms {
         course.on(ElectionObserved.LeaderElected.class)
                 .then((_, _) -> isLeaderMeantToLeave = false);
         course.on(ElectionObserved.LeaderSteppedDown.class)
-                .then((at, _) -> isLeaderMeantToLeave = run.expectations().expects(at));
+                .then((at, _) -> isLeaderMeantToLeave = run.expects(at));
         course.read();
     }
 

@@ -101,7 +101,7 @@ final class UnplannedExits {
                                                 ", without an error message; its last line: "
                                                         + excerpt(it)))
                         .orElse(", without any output");
-        boolean isExpected = run.expectations().expects(entry);
+        boolean isExpected = run.expects(entry);
         boolean isFalseStart =
                 run.startupFailure()
                         .filter(it -> it.programName().equals(entry.actor()))

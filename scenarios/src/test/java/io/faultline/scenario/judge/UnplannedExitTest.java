@@ -74,18 +74,19 @@ class UnplannedExitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, false", "3, true"})
-    void anExpectedExitDoesNotExcuseALoopOfOtherExits(int laterCode, boolean holds) {
+    @CsvSource({"1, '', false", "3, '', true", "3, 'between: 0s..2s,', false"})
+    void anExpectedExitDoesNotExcuseALoopOfOtherExits(int laterCode, String time, boolean holds) {
         var result =
                 InlineRuns.run(
                         """
                         programs: { app: { main: %s, arguments: [%s], restartAfter: 1s } }
                         phases: { chaos: 4s }
                         faults: %s
-                        expect: { observed: [{ program-exited: { code: 3 } }] }
+                        expect: { observed: [{ %s program-exited: { code: 3 } }] }
                         """,
-                        Relapsing.class.getName().replace("$", "$$"), laterCode, PAUSE);
+                        Relapsing.class.getName().replace("$", "$$"), laterCode, PAUSE, time);
 
+        assertThat(result.verdict().judgements()).noneMatch(it -> it.answer() == Answer.VIOLATED);
         assertThat(result.verdict().answer() == Answer.HELD)
                 .as("%s", result.verdict())
                 .isEqualTo(holds);
