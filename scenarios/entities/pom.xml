@@ -40,5 +40,16 @@
         <targetPath>META-INF</targetPath>
       </resource>
     </resources>
+    <plugins>
+      <!-- In this build, the manifest of faultline.jar finds the excluded libraries in the lib directory beside it. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <classpathDependencyExcludes>io.faultline:faultline-scenarios</classpathDependencyExcludes>
+          <additionalClasspathElements>${project.basedir}/../target/classes</additionalClasspathElements>
+        </configuration>
+      </plugin>
+    </plugins>
   </build>
 </project>
