@@ -111,7 +111,7 @@ class SparkTest {
     void aSearchOfEntitiesInSourceFilesMatchesALocalSearch() throws Exception {
         var scenario = OWN_CODE.resolveSibling("protocols/raft/raft.yaml");
         var search =
-                List.of("search", scenario.toString(), "--set=bug=local-read", "--seeds=140..159");
+                List.of("search", scenario.toString(), "--set=bug=local-read", "--seeds=110..129");
         assertThat(start(search, "there", "--engine", "spark", "--master", TWO_WORKERS).waitFor())
                 .as(said("there"))
                 .isOne();
