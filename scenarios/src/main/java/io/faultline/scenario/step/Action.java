@@ -1,6 +1,6 @@
 package io.faultline.scenario.step;
 
-/// What a [Strike] does.
+/// The kind of fault that a [Striker] adds.
 public enum Action {
     LOSS("message-loss"),
     DELAY("message-delay"),

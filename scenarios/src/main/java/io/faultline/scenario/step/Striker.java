@@ -35,7 +35,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Adds faults to a running simulation of entities, where a [Policy] asks for them. Each is an
-/// ordinary entry of `faults`, so the [#scenario] with all of them repeats the run exactly.
+/// ordinary entry of `faults`, so the [#completed] scenario repeats the run exactly.
 public final class Striker implements StepListener {
     private static final Probability CERTAIN = new Probability(1);
 
