@@ -62,35 +62,35 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <batik.version>1.19</batik.version>
+    <batik.version>1.20</batik.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-lang.version>3.20.0</commons-lang.version>
+    <commons-lang.version>3.22.0</commons-lang.version>
     <commons-math.version>3.6.1</commons-math.version>
     <commons-rng.version>1.7</commons-rng.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>3.2.4</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jfreechart.version>1.5.6</jfreechart.version>
-    <json-path.version>2.10.0</json-path.version>
+    <json-path.version>3.0.0</json-path.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <spark.version>4.2.1</spark.version>
-    <typesafe-config.version>1.4.9</typesafe-config.version>
+    <spark.version>4.3.0</spark.version>
+    <typesafe-config.version>1.4.10</typesafe-config.version>
     <uplot.version>1.6.30</uplot.version>
-    <jackson2.version>2.23.0</jackson2.version>
+    <jackson2.version>2.23.1</jackson2.version>
     <xgboost4j.version>3.4.0</xgboost4j.version>
-    <zstd-jni.version>1.5.7-9</zstd-jni.version>
+    <zstd-jni.version>1.6.0-3</zstd-jni.version>
 
     <closure-compiler.version>v20261118</closure-compiler.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <pmd.version>7.29.0</pmd.version>
-    <slf4j.version>1.7.36</slf4j.version>
+    <pmd.version>7.30.0</pmd.version>
+    <slf4j.version>2.0.20</slf4j.version>
 
     <!-- The simulator beside which the benchmarks measure. -->
     <ssj.version>3.3.2</ssj.version>
 
-    <!-- The backing services, which Maven fetches when a scenario first uses one. -->
+    <!-- The backing services and their drivers, which Maven fetches when a scenario first uses one. They run inside the simulation, so another version changes what the seeds of released scenarios do. -->
     <h2.version>2.4.240</h2.version>
     <jedis.version>7.5.3</jedis.version>
     <jedis-mock.version>1.1.17</jedis-mock.version>
@@ -99,6 +99,7 @@
     <metrics-core.version>4.2.40</metrics-core.version>
     <mongodb-driver-sync.version>5.15.0</mongodb-driver-sync.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
+    <slf4j-simple.version>1.7.36</slf4j-simple.version>
     <snappy-java.version>1.1.10.5</snappy-java.version>
     <zookeeper.version>3.9.6</zookeeper.version>
     <!-- The native servers that come from conda-forge where none is installed. -->
@@ -107,16 +108,16 @@
     <postgresql-server.version>18</postgresql-server.version>
     <redis-server.version>8.8</redis-server.version>
 
-    <grpc.version>1.68.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <microraft.version>0.9</microraft.version>
-    <scalecube-cluster.version>2.6.15</scalecube-cluster.version>
+    <scalecube-cluster.version>2.7.10</scalecube-cluster.version>
 
     <antithesis.version>1.4.4</antithesis.version>
     <antithesis-jackson.version>2.2.3</antithesis-jackson.version>
-    <archunit.version>1.4.2</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
   </properties>
 
   <dependencyManagement>
@@ -197,21 +198,41 @@
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.15.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.15</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>maven-version</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Faultline needs Maven 3.10 or later, but this is ${maven.version}: run ./mvnw, which downloads it</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Maven itself may run on JDK 17; whatever compiles, tests or runs uses an installed JDK 25. This plugin is not marked as safe for modules side by side (.mvn/maven.config), but what its runs share is synchronised. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

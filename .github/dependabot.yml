@@ -5,9 +5,6 @@ updates:
     schedule: { interval: weekly }
     groups:
       minor: { update-types: [minor, patch] }
-    ignore:
-      - dependency-name: "org.junit*" # the supported API is that of JUnit 5
-        update-types: ["version-update:semver-major"]
   - package-ecosystem: github-actions
     directory: /
     schedule: { interval: monthly }

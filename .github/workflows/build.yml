@@ -21,6 +21,8 @@ jobs:
           java-version: 25
           check-latest: true # Faultline patches JDK internals, so test each update
           cache: maven
+      - uses: actions/setup-node@v5
+        with: { node-version: 26 }
       - run: .ci/run -Pextended
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -37,6 +37,8 @@ jobs:
           java-version: 25
           check-latest: true
           cache: maven
+      - uses: actions/setup-node@v5
+        with: { node-version: 26 }
       - name: Allow the user namespaces in which the reference runs
         if: matrix.part == 'conformance'
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
@@ -63,6 +65,8 @@ jobs:
           java-version: 25
           check-latest: true
           cache: maven
+      - uses: actions/setup-node@v5
+        with: { node-version: 26 }
       - run: .ci/servers languages
       - run: >-
           ./mvnw -B -Pvalidation verify -Dformat.phase=none -Dlint.phase=none -Dservers.required=true
@@ -91,7 +95,7 @@ jobs:
           - { image: "nginx:stable", port: 80 }
           - { image: "tomcat:11", port: 8080 }
           - { image: "python:3.13-slim" }
-          - { image: "node:22-slim" }
+          - { image: "node:26-slim" }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5

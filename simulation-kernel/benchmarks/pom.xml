@@ -18,7 +18,6 @@
 
     <dsol.version>4.2.1</dsol.version>
     <kalasim.version>1.0.6</kalasim.version>
-    <slf4j.version>2.0.16</slf4j.version>
 
     <!-- What verify passes on to the benchmarks. -->
     <benchmarks/>

@@ -19,7 +19,7 @@
       <!-- Turns the methods of @Entity classes into events. -->
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
         <configuration>
           <release>25</release>
           <annotationProcessorPaths>
@@ -42,7 +42,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.1</version>
+        <version>3.8.1</version>
         <configuration>
           <executable>java</executable>
           <arguments><argument>-classpath</argument><classpath/><argument>Heartbeats</argument></arguments>

@@ -15,6 +15,7 @@
 
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-entities</artifactId><version>${faultline.version}</version></dependency>
+    <!-- JUnit 5 or 6. Faultline is built with 6; this project checks that 5 works too. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.14.4</version><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope></dependency>
   </dependencies>
@@ -38,7 +39,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
         <configuration>
           <release>25</release>
           <annotationProcessorPaths>
@@ -50,7 +51,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
         </configuration>

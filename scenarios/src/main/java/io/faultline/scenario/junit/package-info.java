@@ -1,2 +1,2 @@
-/// Runs scenario files as JUnit 5 tests.
+/// Runs scenario files as JUnit tests.
 package io.faultline.scenario.junit;

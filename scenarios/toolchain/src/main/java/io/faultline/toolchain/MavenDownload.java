@@ -26,7 +26,7 @@ record MavenDownload(String version, String sha256) {
     /// The release with which Faultline itself is built.
     static final MavenDownload PINNED =
             new MavenDownload(
-                    "3.9.16", "5af3b743dd8b876b5c45da33b676251e5f1687712644abb4ee519ca56e1d89ce");
+                    "3.10.3", "2de8fb0ea3128cf57d070602a2aa05821647943e1e09bd36f29eb1f7b2bd935d");
 
     private static final String CENTRAL_URL = "https://repo.maven.apache.org/maven2";
     private static final String MIRROR_VARIABLE = "MVNW_REPOURL";

@@ -53,22 +53,22 @@ final class SimulationExtension
 
     /// The simulation of an invocation by others.
     private static SeededTest invoked(ExtensionContext context) {
-        return context.getStore(NAMESPACE)
-                .getOrComputeIfAbsent(
-                        "test",
-                        key -> {
-                            var test = annotation(context);
-                            if (test.repetitions() != 1) {
-                                throw new ExtensionConfigurationException(
-                                        name(context)
-                                                + ": @SimulationTest must not set repetitions when"
-                                                + " another annotation determines how often the"
-                                                + " test runs");
-                            }
-                            var name = name(context) + " " + context.getDisplayName();
-                            return new SeededTest(name, test.seed());
-                        },
-                        SeededTest.class);
+        // The store's computeIfAbsent is missing in JUnit 5, and its predecessor deprecated in 6.
+        var store = context.getStore(NAMESPACE);
+        var stored = store.get("test", SeededTest.class);
+        if (stored != null) {
+            return stored;
+        }
+        var test = annotation(context);
+        if (test.repetitions() != 1) {
+            throw new ExtensionConfigurationException(
+                    name(context)
+                            + ": @SimulationTest must not set repetitions when another annotation"
+                            + " determines how often the test runs");
+        }
+        var seeded = new SeededTest(name(context) + " " + context.getDisplayName(), test.seed());
+        store.put("test", seeded);
+        return seeded;
     }
 
     @Override

@@ -12,7 +12,6 @@ import io.scalecube.cluster.ClusterMessageHandler;
 import io.scalecube.cluster.membership.MembershipEvent;
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.cluster.transport.api.Transport;
-import io.scalecube.net.Address;
 
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -28,8 +27,8 @@ public record Peer(@Setting("where it runs") NodeId node) implements Program {
 
     private record Wire(Machine machine, Sinks.Many<Message> incoming) implements Transport {
         @Override
-        public Address address() {
-            return Address.create(machine.name(), 1);
+        public String address() {
+            return machine.name() + ":1";
         }
 
         @Override
@@ -48,17 +47,17 @@ public record Peer(@Setting("where it runs") NodeId node) implements Program {
         }
 
         @Override
-        public Mono<Void> send(Address to, Message message) {
-            return Mono.fromRunnable(() -> machine.send(to.host(), message));
+        public Mono<Void> send(String to, Message message) {
+            return Mono.fromRunnable(() -> machine.send(Transport.parseHost(to), message));
         }
 
         @Override
-        public Mono<Message> requestResponse(Address to, Message request) {
+        public Mono<Message> requestResponse(String to, Message request) {
             var id = request.correlationId();
             return incoming.asFlux()
                     .filter(message -> id.equals(message.correlationId()))
                     .next()
-                    .doOnSubscribe(_ -> machine.send(to.host(), request));
+                    .doOnSubscribe(_ -> machine.send(Transport.parseHost(to), request));
         }
 
         @Override
@@ -75,7 +74,7 @@ public record Peer(@Setting("where it runs") NodeId node) implements Program {
                 .config(it -> it.memberAlias(machine.name()))
                 .transportFactory(() -> _ -> wire)
                 .membership(it ->
-                        it.seedMembers(List.of(Address.create("A", 1), Address.create("B", 1))))
+                        it.seedMembers(List.of("A:1", "B:1")))
                 .handler((Cluster _) ->
                         new ClusterMessageHandler() {
                             @Override
