@@ -318,8 +318,8 @@ class OwnKindsTest {
                 "class: $.Hum, taks: 5ms|unknown key 'taks'; '$.Hum' takes partitions, takes,"
                         + " loudness, sound — did you mean 'takes'?",
                 "class: $.Hum, partitions: [P9]|unknown shard 'P9'",
-                "takes: 5ms|'own' requires 'class'",
-                "class: 5|'class' must be text",
+                "takes: 5ms|'''own'' requires ''class'''",
+                "class: 5|'''class'' must be text'",
             })
     void everyMistakeIsSaidWithItsPlace(String own, String complaint) {
         assertThatThrownBy(() -> faulty(own.replace("$", HERE)).scenario())
@@ -336,7 +336,7 @@ class OwnKindsTest {
                 "$.Loudest|does not implement io.faultline.report.invariant.OwnInvariant",
                 "$.Silence(x=1)|unknown key 'x'",
                 "$.Silence(x|has no closing ')'",
-                "$.Silence(x)|'x' in '$.Silence(x)' is not a parameter; write name=value",
+                "$.Silence(x)|'''x'' in ''$.Silence(x)'' is not a parameter; write name=value'",
             })
     void mistakesInTheNamesOfInvariantsAreSaidToo(String invariant, String complaint) {
         assertThatThrownBy(() ->

@@ -37,11 +37,11 @@ class HelpCommandTest {
                     help detector.suspect    | a shard that is silent for longer than this is suspected
                     help Detection.Latency   | detection.latency
                     help partition-down      | a shard becomes unavailable
-                    help cascade             | 'failures/load-transfer' (cascade)
+                    help cascade             | '''failures/load-transfer'' (cascade)'
                     help livelock            | Related topics: recovery-livelock election-livelock
-                    help livelock            | 'failures/spinning-recovery' (recovery-livelock{spinning})
+                    help livelock            | '''failures/spinning-recovery'' (recovery-livelock{spinning})'
                     help quorum              | quorum-loss
-                    help quorum              | 'failures/half-lost' (quorum-loss{permanent})
+                    help quorum              | '''failures/half-lost'' (quorum-loss{permanent})'
                     help entity              | protocol.actors
                     """)
     void helpExplainsTheNamedTopic(String line, String sentence) {

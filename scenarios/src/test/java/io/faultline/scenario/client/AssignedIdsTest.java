@@ -116,7 +116,7 @@ class AssignedIdsTest {
                     """
                     id: $.number         | number: $.number | write can save only the id
                     /events, ids: "$[*]" | /events          | copy needs 'ids'
-                    /events,             | /events, save: { id: $.a }, | 'save' does not apply to copy
+                    /events,             | /events, save: { id: $.a }, | '''save'' does not apply to copy'
                     readyWithin: 2s      | other: { http: { hosts: shop }, write: { post: /a/$id }, list: { get: /orders } } | cannot tell its items from those of other
                     """)
     void anInvalidClientSettingIsReportedBeforeTheRun(String right, String wrong, String message) {

@@ -87,7 +87,7 @@ class OrdinaryJavaTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "1s | 1s | 'delays' must be a list, as in [1s]",
+                "1s | 1s | '''delays'' must be a list, as in [1s]'",
                 "[1s] | [1s] | must be one value; got a list",
                 "[soon] | 1s | 'soon'",
                 "[[1s]] | 1s | got a list",

@@ -116,12 +116,12 @@ class BucketTableTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "count,latency_ms / 1,2 / 2,1 / 3,9|'count' is ignored",
-                "n,latency_ms / 7,2 / 2,1 / 3,9|'n' is ignored",
+                "count,latency_ms / 1,2 / 2,1 / 3,9|'''count'' is ignored'",
+                "n,latency_ms / 7,2 / 2,1 / 3,9|'''n'' is ignored'",
                 "minute,p99_ms / 1,2 / 2,1 / 3,9|has percentiles",
                 "name,latency_ms / p1,2 / p2,1 / p3,9|are mixed",
                 "cpu,latency_ms / 50%,2 / 60%,1 / 99%,9|3 values",
-                "retry_count,latency_ms / 0,2 / 5,1 / 0,9|'retry_count' is ignored"
+                "retry_count,latency_ms / 0,2 / 5,1 / 0,9|'''retry_count'' is ignored'"
             })
     void samplesStaySamplesAndDoubtfulColumnsAreNoted(String table, String note) {
         var read = read(lines(table));

@@ -199,23 +199,23 @@ class FailureLogTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "node;down;up\\nn3;1.234;|'1.234' is ambiguous: the separator may mark decimals or"
-                        + " thousands",
-                "node,down,up\\nn3,\"1,234\",|'1,234' is ambiguous: the separator may mark decimals"
-                        + " or thousands",
-                "node;down;up\\nn3;1,5;2.5|'1,5' is ambiguous: the separator may mark decimals or"
-                        + " thousands",
-                "node,down,up\\nn3,1.11935E+09,|'1.11935E+09' has lost its last digits",
+                "node;down;up\\nn3;1.234;|'''1.234'' is ambiguous: the separator may mark decimals"
+                        + " or thousands'",
+                "node,down,up\\nn3,\"1,234\",|'''1,234'' is ambiguous: the separator may mark"
+                        + " decimals or thousands'",
+                "node;down;up\\nn3;1,5;2.5|'''1,5'' is ambiguous: the separator may mark decimals"
+                        + " or thousands'",
+                "node,down,up\\nn3,1.11935E+09,|'''1.11935E+09'' has lost its last digits'",
                 "node,down,up\\nn3,5,2005-06-21|some times are dates and others are not",
                 "node,down,up\\nn3,5\\nn1,6|this line has 2 values, but there are 3 columns",
                 "node,down,up\\nn3,-5,8|must not be negative; got '-5'",
-                "node,down,up\\nn3,20050621,20050622|'20050621' may be a date or a number of"
-                        + " seconds",
-                "node,down,up\\nn3,38524.45417,38524.5|'38524.45417' may be a spreadsheet date",
-                "node,down,up\\nn3,01/02/2024,|'01/02/2024' is ambiguous: the day or the month may"
-                        + " come first",
-                "node,down,up\\nn3,5/13/2024,13/5/2024|'5/13/2024' is ambiguous: the day or the"
-                        + " month may come first",
+                "node,down,up\\nn3,20050621,20050622|'''20050621'' may be a date or a number of"
+                        + " seconds'",
+                "node,down,up\\nn3,38524.45417,38524.5|'''38524.45417'' may be a spreadsheet date'",
+                "node,down,up\\nn3,01/02/2024,|'''01/02/2024'' is ambiguous: the day or the month"
+                        + " may come first'",
+                "node,down,up\\nn3,5/13/2024,13/5/2024|'''5/13/2024'' is ambiguous: the day or the"
+                        + " month may come first'",
                 "node,down,up\\n|has no rows below the header",
                 "server,begun\\nn3,5|no column is named 'down'",
                 "n3,5,8|no column is named 'node' or 'down'",

@@ -43,8 +43,8 @@ class InlinePercentilesTest {
             value = {
                 "p50=9ms,p99=2ms|is out of order",
                 "p101=2ms|is out of order",
-                "p50=2ms,mean=3ms|'mean=3ms' is not a percentile",
-                "p50=2ms,3ms|'3ms' is not a percentile",
+                "p50=2ms,mean=3ms|'''mean=3ms'' is not a percentile'",
+                "p50=2ms,3ms|'''3ms'' is not a percentile'",
                 "count=100|need one above p0"
             })
     void whatIsNoDistributionIsRejectedWithTheCause(String arguments, String cause) {

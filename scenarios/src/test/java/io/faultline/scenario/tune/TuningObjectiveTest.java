@@ -33,10 +33,10 @@ class TuningObjectiveTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "recovery.latency        | 'recovery.latency' is a distribution, so you must name a"
-                        + " statistic",
+                "recovery.latency        | '''recovery.latency'' is a distribution, so you must"
+                        + " name a statistic'",
                 "recovery.latency median | unknown statistic 'median'",
-                "failures mean           | 'failures' is a single value and takes no statistic",
+                "failures mean           | '''failures'' is a single value and takes no statistic'",
                 "mistake                 | unknown metric 'mistake'",
             })
     void anInvalidObjectiveIsRejectedWithAHint(String text, String message) {

@@ -73,8 +73,7 @@ public record Peer(@Setting("where it runs") NodeId node) implements Program {
         new ClusterImpl()
                 .config(it -> it.memberAlias(machine.name()))
                 .transportFactory(() -> _ -> wire)
-                .membership(it ->
-                        it.seedMembers(List.of("A:1", "B:1")))
+                .membership(it -> it.seedMembers(List.of("A:1", "B:1")))
                 .handler((Cluster _) ->
                         new ClusterMessageHandler() {
                             @Override
