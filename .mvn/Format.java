@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 /// `-Dformat=check-all` checks all, and `./mvnw -Pformat` rewrites.
 class Format {
 
-    /// Folders without sources. Files come and go there while Maven compiles.
-    private static final Set<String> OTHERS = Set.of("target", ".git");
+    /// Folders without sources. Files come and go there while Maven compiles, and `out` has the
+    /// results of runs, such as the JUnit tests that `shrink` writes.
+    private static final Set<String> OTHERS = Set.of("target", "out", ".git");
 
     /// The default branch of the repository that was cloned. CI has checked its sources.
     private static final String BASE = "origin/HEAD";

@@ -114,13 +114,14 @@ class DocumentationTest {
         }
     }
 
-    /// The pages that are part of the project, and not made by a build.
+    /// The pages that are part of the project, and not made by a build or a run.
     static List<Path> pages() throws IOException {
         try (var files = Files.walk(Path.of(".."))) {
             var pages =
                     files.map(Path::normalize)
                             .filter(file -> file.toString().endsWith(".md"))
                             .filter(file -> !file.toString().contains("/target/"))
+                            .filter(file -> !file.toString().contains("/out/"))
                             .sorted()
                             .toList();
             assertThat(pages)
