@@ -104,15 +104,6 @@ class LibrariesTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void eachLibraryIsFollowedByItsDependenciesWithAnyMaven() throws IOException {
-        var libraries = "org.junit.jupiter:junit-jupiter-api:5.10.2, org.slf4j:slf4j-api:1.7.36";
-        assertThat(classPath(parseWithLibraries(libraries)))
-                .containsSubsequence("jupiter-api-5.10.2", "opentest4j-", "slf4j-api-1.7.36");
-    }
-
-    @Test
-    @Tag("slow")
-    @Tag("programs")
     void aLibraryThatNoBomListsMustHaveAVersion() {
         assertRefused(
                 BOM + ", org.slf4j:slf4j-api", "app.yaml:6:", "give org.slf4j:slf4j-api a version");

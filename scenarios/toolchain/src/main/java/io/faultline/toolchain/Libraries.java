@@ -32,10 +32,6 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
             </project>
             """;
 
-    /// Maven 3.10 orders a class path breadth first, and earlier releases depth first. The order
-    /// decides which jar supplies a class or a service, so it must not depend on the user's Maven.
-    private static final String DEPTH_FIRST = "-Daether.system.dependencyVisitor=preOrder";
-
     private static final List<String> COORDINATE_ELEMENTS =
             List.of("groupId", "artifactId", "version");
 
@@ -167,7 +163,6 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
                             "-f",
                             Files.writeString(folder.resolve(Pom.NAME), generatePom()).toString(),
                             "dependency:build-classpath",
-                            DEPTH_FIRST,
                             "-DincludeScope=runtime",
                             "-Dmdep.outputFile=" + found));
             var maven = startMaven(environment.processBuilder(command, installed.directory()));
