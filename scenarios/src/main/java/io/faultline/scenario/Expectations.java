@@ -132,4 +132,10 @@ public record Expectations(
         return observed.stream()
                 .anyMatch(it -> it.count().orElse(1) > 0 && it.matches(entry, phases));
     }
+
+    /// Whether `observed` asks for several entries like this one.
+    public boolean expectsRepeatedly(Trace.Entry entry, Phases phases) {
+        return observed.stream()
+                .anyMatch(it -> it.count().orElse(1) > 1 && it.matches(entry, phases));
+    }
 }

@@ -2,6 +2,7 @@ package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
 import io.faultline.model.entity.EntityActivity;
 import io.faultline.model.history.RequestedExit;
 import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// Finds the hosts that are down, unhealthy or restarting when a run ends.
 final class HostSymptoms {
@@ -64,7 +66,7 @@ final class HostSymptoms {
         var symptoms = new ArrayList<Symptom>();
         for (var finding : run.diagnosisFindings()) {
             if (finding.certificate() instanceof FutileRecovery.RestartLoop loop
-                    && !mayEnd(loop.host())) {
+                    && !mayLoop(loop.host())) {
                 symptoms.add(
                         new Symptom(finding.summary(), List.of(loop.host()), !finding.isCertain()));
             } else if (finding.isCertain()
@@ -102,7 +104,7 @@ final class HostSymptoms {
         }
         var symptoms = new ArrayList<Symptom>();
         crashes.forEach((host, times) -> {
-            if (Symptom.recurs(times, endNanos) && !mayEnd(host) && !isDisabled(host)) {
+            if (Symptom.recurs(times, endNanos) && !mayLoop(host) && !isDisabled(host)) {
                 symptoms.add(
                         new Symptom(
                                 "a process of %s has crashed %s times"
@@ -162,7 +164,7 @@ final class HostSymptoms {
         if (probe != null && probe.failure().isPresent()) {
             return symptom(host, "fails its health check: " + probe.failure().get(), true);
         }
-        return history.mayFailAgain(host) && !mayEnd(host)
+        return history.mayFailAgain(host) && !mayLoop(host)
                 ? symptom(host, "has not run for long since it last failed", true)
                 : Optional.empty();
     }
@@ -181,15 +183,24 @@ final class HostSymptoms {
         return Optional.of(new Symptom(host + " " + what, List.of(host), mayPass));
     }
 
+    private boolean mayEnd(String host) {
+        return history.mayFailAgain(host) ? mayLoop(host) : acceptsExit(host, run::expects);
+    }
+
+    /// To expect an exit is not to expect a crash loop.
+    private boolean mayLoop(String host) {
+        return acceptsExit(
+                host, exit -> run.expectations().expectsRepeatedly(exit, run.scenario().phases()));
+    }
+
     /// Whether the scenario accepts exits, or expects one of this host that no other failure has
     /// followed.
-    private boolean mayEnd(String host) {
-        var expect = run.expectations();
-        if (expect.accepts(Occurrence.UNPLANNED_EXIT.label())) {
+    private boolean acceptsExit(String host, Predicate<Trace.Entry> isExpected) {
+        if (run.expectations().accepts(Occurrence.UNPLANNED_EXIT.label())) {
             return true;
         }
         for (var life : timeline.lives(host).reversed()) {
-            if (life.exit() >= 0 && run.expects(run.trace().get(life.exit()))) {
+            if (life.exit() >= 0 && isExpected.test(run.trace().get(life.exit()))) {
                 return true;
             }
             if (history.hasFailed(life)) {

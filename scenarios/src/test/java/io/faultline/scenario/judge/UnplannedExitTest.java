@@ -56,26 +56,33 @@ class UnplannedExitTest {
         "'never: [anything]', 1",
         "'sometimes: [unplanned-exit]', 0",
         "'never: [anything], tolerates: [unplanned-exit]', 0",
-        "'never: [anything], observed: [{ program-exited: { code: 3 } }]', 0"
+        "'never: [anything], observed: [{ count: 2, program-exited: { code: 3 } }]', 0"
     })
     void aScenarioCanForbidOrAcceptAnUnplannedExit(String expect, int exitCode) {
         assertThat(runFailingProgram(expect).result().verdict().exitCode()).isEqualTo(exitCode);
     }
 
-    /// Exits with code 3 in its first life, and with the given code in each later one.
+    /// Exits with code 3 in its first life, and with the given code, unless 0, in each later one.
     static final class Relapsing {
         void main(String[] arguments) throws IOException, InterruptedException {
             var marker = Path.of("started");
             boolean isFirst = Files.notExists(marker);
             Files.writeString(marker, "");
-            Thread.sleep(1000);
-            System.exit(isFirst ? 3 : Integer.parseInt(arguments[0]));
+            int code = isFirst ? 3 : Integer.parseInt(arguments[0]);
+            Thread.sleep(code == 0 ? Long.MAX_VALUE : 1000);
+            System.exit(code);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"1, '', false", "3, '', true", "3, 'between: 0s..2s,', false"})
-    void anExpectedExitDoesNotExcuseALoopOfOtherExits(int laterCode, String time, boolean holds) {
+    @CsvSource({
+        "0, '', true",
+        "1, '', false",
+        "3, '', false",
+        "3, 'between: 0s..2s,', false",
+        "3, 'count: 2,', true"
+    })
+    void anExpectedExitExcusesALoopOnlyWithACount(int laterCode, String when, boolean holds) {
         var result =
                 InlineRuns.run(
                         """
@@ -84,7 +91,7 @@ class UnplannedExitTest {
                         faults: %s
                         expect: { observed: [{ %s program-exited: { code: 3 } }] }
                         """,
-                        Relapsing.class.getName().replace("$", "$$"), laterCode, PAUSE, time);
+                        Relapsing.class.getName().replace("$", "$$"), laterCode, PAUSE, when);
 
         assertThat(result.verdict().judgements()).noneMatch(it -> it.answer() == Answer.VIOLATED);
         assertThat(result.verdict().answer() == Answer.HELD)
