@@ -133,7 +133,9 @@ final class Rpc {
                 caller.observeTraffic(
                         new ResponseReceived(
                                 from.toString(), method.name(), values, age(), latency()));
-                if (thrown != null && !(thrown instanceof RefusedException)) {
+                if (thrown instanceof RefusedException) {
+                    attempts.recordRefusal(attempt);
+                } else if (thrown != null) {
                     attempts.recordError(attempt);
                 }
                 end(Outcome.ANSWERED, this);

@@ -53,7 +53,7 @@ public final class AttemptSeries implements Serializable {
     /// @param lateResponseAt when a response to an abandoned attempt arrived
     /// @param isError whether its response was an exception other than a refusal, or had a status
     ///   5xx
-    /// @param isRefusal whether its response had a status 4xx other than 404
+    /// @param isRefusal whether its response was a refusal, or had a status 4xx other than 404
     public record Attempt(
             long sentAt,
             long endedAt,

@@ -146,7 +146,7 @@ final class EntityJudge extends HostJudge {
     @Override
     List<Symptom> stalledWork(FinishedRun run) {
         var activity = EntityActivity.in(run.trace());
-        var symptoms = new ArrayList<Symptom>();
+        var symptoms = new ArrayList<>(new RefusingHosts(run).find());
         var hit =
                 harmfulFaults(run).stream()
                         .filter(it -> it.to() == RunTimeline.NEVER)

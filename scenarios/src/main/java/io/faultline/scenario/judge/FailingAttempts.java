@@ -51,7 +51,7 @@ final class FailingAttempts {
                         history.timeline().lastChangeOfFaults());
         long undisturbedUntil = Math.min(history.timeline().firstFaultNanos(), endNanos / 2);
         areErrorsNormal = isUsual(Attempt::isError, undisturbedUntil);
-        areRefusalsNormal = isUsual(Attempt::isRefusal, undisturbedUntil);
+        areRefusalsNormal = isUsual(this::isRefusal, undisturbedUntil);
     }
 
     /// Responses among the first half of the attempts may be those of the start.
@@ -63,6 +63,11 @@ final class FailingAttempts {
                                 .takeWhile(one -> one.sentAt() < until)
                                 .toList())
                 .anyMatch(it -> it.stream().skip(it.size() / 2).anyMatch(response));
+    }
+
+    /// An entity also refuses a call to redirect it, so [RefusingHosts] judges its refusals.
+    private boolean isRefusal(Attempt attempt) {
+        return attempt.isRefusal() && !history.setup().code().showsWaits();
     }
 
     private boolean hasFailed(Attempt attempt) {
@@ -110,7 +115,7 @@ final class FailingAttempts {
         responses.forEach((host, attempts) -> {
             long lastGood =
                     attempts.stream()
-                            .filter(it -> !hasFailed(it) && (areRefusalsNormal || !it.isRefusal()))
+                            .filter(it -> !hasFailed(it) && (areRefusalsNormal || !isRefusal(it)))
                             .mapToLong(Attempt::endedAt)
                             .max()
                             .orElse(-1);
@@ -241,7 +246,7 @@ final class FailingAttempts {
             for (var other : group.contains(host) ? group : List.<String>of()) {
                 var served =
                         responses.getOrDefault(other, List.of()).stream()
-                                .filter(it -> !it.isError() && !it.isRefusal())
+                                .filter(it -> !it.isError() && !isRefusal(it))
                                 .mapToLong(Attempt::endedAt)
                                 .summaryStatistics();
                 if (!other.equals(host)
