@@ -220,7 +220,8 @@
         <inherited>false</inherited>
         <executions>
           <execution>
-            <id>maven-version</id>
+            <!-- Maven 3.8 cannot run this plugin, and only names the execution that fails. -->
+            <id>Faultline needs Maven 3.10 or later: run ./mvnw</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
