@@ -39,6 +39,7 @@ final class HostSymptoms {
     private final ProgramHistory history;
     private final RunTimeline timeline;
     private final long endNanos;
+    private final long calmSince;
 
     /// Why the health check of a host fails; looked up, never iterated.
     private final Map<String, String> unhealthy = new HashMap<>();
@@ -50,6 +51,7 @@ final class HostSymptoms {
         history = run.history().programs().orElseThrow();
         timeline = run.timeline();
         endNanos = run.endTime().nanos();
+        calmSince = history.timeline().lastChangeOfFaults();
         for (var entry : run.trace().only(ProgramHealthy.class, ProgramUnhealthy.class)) {
             if (entry.what() instanceof ProgramUnhealthy(var reason)) {
                 unhealthy.put(entry.actor(), reason);
@@ -95,7 +97,6 @@ final class HostSymptoms {
     /// The hosts that stay up while a child process keeps crashing.
     private List<Symptom> crashingWorkers(Set<String> judgedOtherwise) {
         var crashes = new TreeMap<String, List<Long>>();
-        long calmSince = history.timeline().lastChangeOfFaults();
         for (var entry : run.trace().only(ProcessCrashed.class)) {
             if (entry.time().nanos() >= calmSince && !judgedOtherwise.contains(entry.actor())) {
                 crashes.computeIfAbsent(entry.actor(), _ -> new ArrayList<>())
@@ -164,9 +165,36 @@ final class HostSymptoms {
         if (probe != null && probe.failure().isPresent()) {
             return symptom(host, "fails its health check: " + probe.failure().get(), true);
         }
-        return history.mayFailAgain(host) && !mayLoop(host)
-                ? symptom(host, "has not run for long since it last failed", true)
+        if (history.mayFailAgain(host) && !mayLoop(host)) {
+            return symptom(host, "has not run for long since it last failed", true);
+        }
+        return keepsFailing(host) && !mayLoop(host)
+                ? symptom(
+                        host,
+                        "keeps failing (%s times)"
+                                .formatted(failuresSinceFaults(host).size()),
+                        true)
                 : Optional.empty();
+    }
+
+    /// A host that serves between its failures is in no livelock, but in a crash loop all the same.
+    private boolean keepsFailing(String host) {
+        var failed = failuresSinceFaults(host);
+        if (failed.isEmpty()) {
+            return false;
+        }
+        var times = new ArrayList<Long>();
+        times.add(Math.max(calmSince, failed.getFirst().from()));
+        failed.forEach(it -> times.add(it.to()));
+        return Symptom.recurs(times, endNanos);
+    }
+
+    /// A server that exits with code 0 may be recycling itself.
+    private List<Life> failuresSinceFaults(String host) {
+        return timeline.lives(host).stream()
+                .filter(it -> history.hasFailed(it) && it.ending() != Life.Ending.FINISHED)
+                .filter(it -> it.to() > calmSince)
+                .toList();
     }
 
     /// A program that exits at the moment of a fault has not finished its job, whatever its exit
@@ -184,7 +212,12 @@ final class HostSymptoms {
     }
 
     private boolean mayEnd(String host) {
-        return history.mayFailAgain(host) ? mayLoop(host) : acceptsExit(host, run::expects);
+        var exitCode = timeline.lives(host).getLast().exitCode();
+        boolean isLooping =
+                exitCode.isPresent()
+                        && run.scenario().system().restartsProgramOn(host, exitCode.getAsInt())
+                        && (history.mayFailAgain(host) || keepsFailing(host));
+        return isLooping ? mayLoop(host) : acceptsExit(host, run::expects);
     }
 
     /// To expect an exit is not to expect a crash loop.
