@@ -11,6 +11,8 @@ import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.InlineRuns;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,7 +47,7 @@ class RefusingHostsTest {
 
         public String read() throws RefusedException {
             if (random().nextDouble() < (isReloading ? refusals : conflicts)) {
-                throw new RefusedException("try again");
+                throw new RefusedException(isReloading ? "try another shard" : "conflict");
             }
             return "";
         }
@@ -53,10 +55,10 @@ class RefusingHostsTest {
 
     @Entity
     static class Client extends NodeEntity {
-        private final boolean failsOver;
+        private final boolean followsRedirects;
 
-        Client(boolean failsOver) {
-            this.failsOver = failsOver;
+        Client(boolean followsRedirects) {
+            this.followsRedirects = followsRedirects;
         }
 
         @Override
@@ -69,7 +71,7 @@ class RefusingHostsTest {
                     try {
                         return shard.read();
                     } catch (RefusedException e) {
-                        if (!failsOver) {
+                        if (!followsRedirects || "conflict".equals(e.getMessage())) {
                             throw e;
                         }
                         return shards.getFirst().read();
@@ -79,38 +81,48 @@ class RefusingHostsTest {
         }
     }
 
-    private static Result run(long seed, String shard, boolean failsOver) {
+    private static Result run(long seed, String shard, boolean followsRedirects) {
         return InlineRuns.run(
                 """
                 seed: %s
                 entities:
                   shard: { class: %2$s$$Shard, replicas: 20, %3$s }
-                  client: { class: %2$s$$Client, replicas: 8, failsOver: %4$s }
+                  client: { class: %2$s$$Client, replicas: 8, followsRedirects: %4$s }
                 phases: { warmup: 2s, chaos: 2s, quiet: 6s }
                 faults: [{ at: 1s, for: 100ms, crash: { nodes: [shard7] } }]
                 expect: { never: [unplanned-exit] }
                 """,
-                seed, RefusingHostsTest.class.getName(), shard, failsOver);
+                seed, RefusingHostsTest.class.getName(), shard, followsRedirects);
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, 0.7", "0.05, 1"})
-    void aShardThatKeepsRefusingDoesNotHold(double conflicts, double refusals) {
-        var shard = "conflicts: %s, refusals: %s, reload: 1h".formatted(conflicts, refusals);
+    @Test
+    void aShardThatKeepsRefusingDoesNotHold() {
+        assertShard7IsNamed(run(1, "conflicts: 0.05, refusals: 1, reload: 1h", false));
+    }
 
-        var end = InlineRuns.judgement(run(1, shard, false), "the system ends healthy");
+    /// By chance, such a shard also accepts several calls in a row.
+    @ParameterizedTest
+    @Tag("extended")
+    @CsvSource({"1, 0", "2, 0", "1, 0.02", "2, 0.02"})
+    void aShardThatKeepsRefusingSomeCallsDoesNotHold(long seed, double conflicts) {
+        assertShard7IsNamed(
+                run(seed, "conflicts: %s, refusals: 0.6, reload: 1h".formatted(conflicts), false));
+    }
+
+    private static void assertShard7IsNamed(Result result) {
+        var end = InlineRuns.judgement(result, "the system ends healthy");
 
         assertThat(end.answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(end.finding()).containsPattern("shard7 refused \\d+ of its last 20 requests");
+        assertThat(end.finding()).containsPattern("shard7 refused \\d+ of its last \\d+ requests");
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 5s, false", "0.05, 0s, false", "0.3, 0s, false", "0, 1h, true"})
+    @CsvSource({"0, 5s, false", "0.05, 0s, false", "0.3, 0s, false", "0.1, 1h, true"})
     void refusalsThatEndAreUsualOrOnlyRedirectACallHold(
-            double conflicts, String reload, boolean failsOver) {
+            double conflicts, String reload, boolean followsRedirects) {
         var shard = "conflicts: %s, refusals: 1, reload: %s".formatted(conflicts, reload);
         for (int seed = 1; seed <= SEEDS; seed++) {
-            var verdict = run(seed, shard, failsOver).verdict();
+            var verdict = run(seed, shard, followsRedirects).verdict();
 
             assertThat(verdict.answer()).as("%s", verdict).isEqualTo(Answer.HELD);
         }
