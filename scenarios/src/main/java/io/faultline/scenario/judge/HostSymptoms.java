@@ -171,8 +171,7 @@ final class HostSymptoms {
         return keepsFailing(host) && !mayLoop(host)
                 ? symptom(
                         host,
-                        "keeps failing (%s times)"
-                                .formatted(failuresSinceFaults(host).size()),
+                        "keeps failing (%s times)".formatted(failuresSinceFaults(host).size()),
                         true)
                 : Optional.empty();
     }

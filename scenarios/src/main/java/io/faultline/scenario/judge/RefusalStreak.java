@@ -96,8 +96,8 @@ record RefusalStreak(List<Attempt> responses) {
                 : ofRefusals + (count - refusals) * Math.log((1 - one) / (1 - other));
     }
 
-    /// Clients leave a former leader or owner, so it never accepts a call again. The silence must be
-    /// unlikely for calls at random times, and long for calls in bursts.
+    /// Clients leave a former leader or owner, so it never accepts a call again. The silence must
+    /// be unlikely for calls at random times, and long for calls in bursts.
     private static boolean isNoLongerCalled(List<Attempt> responses, long endNanos) {
         var times = responses.stream().map(Attempt::endedAt).toList();
         double interval = (double) (times.getLast() - times.getFirst()) / (times.size() - 1);

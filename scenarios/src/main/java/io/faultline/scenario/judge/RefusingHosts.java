@@ -186,8 +186,8 @@ final class RefusingHosts {
     }
 
     /// Whether refusing is a role, which may pass to any replica: half of them had it before the
-    /// faults, as followers do, or a standby has given it up. Without calls before the faults, those
-    /// since then count.
+    /// faults, as followers do, or a standby has given it up. Without calls before the faults,
+    /// those since then count.
     private static boolean haveFollowers(List<Replica> replicas) {
         boolean hasBaseline = replicas.stream().anyMatch(it -> it.baseline.responses > 0);
         var called =
@@ -210,7 +210,11 @@ final class RefusingHosts {
                     .filter(Attempt::isRefusal)
                     .forEach(it -> own.put(it.endedAt(), series.callee()));
         }
-        route.stream().map(AttemptSeries::caller).distinct().map(byCaller::get).forEach(all::putAll);
+        route.stream()
+                .map(AttemptSeries::caller)
+                .distinct()
+                .map(byCaller::get)
+                .forEach(all::putAll);
         var reported = new HashMap<String, List<Long>>();
         for (var call : refusedCalls) {
             var last = byCaller.getOrDefault(call.client(), all).floorEntry(call.toNanos());

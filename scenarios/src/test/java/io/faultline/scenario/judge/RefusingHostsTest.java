@@ -67,16 +67,19 @@ class RefusingHostsTest {
             while (true) {
                 sleep(Duration.ofMillis(200));
                 var shard = shards.get(random().nextInt(shards.size()));
-                invoke(READ, "x", () -> {
-                    try {
-                        return shard.read();
-                    } catch (RefusedException e) {
-                        if (!followsRedirects || "conflict".equals(e.getMessage())) {
-                            throw e;
-                        }
-                        return shards.getFirst().read();
-                    }
-                });
+                invoke(
+                        READ,
+                        "x",
+                        () -> {
+                            try {
+                                return shard.read();
+                            } catch (RefusedException e) {
+                                if (!followsRedirects || "conflict".equals(e.getMessage())) {
+                                    throw e;
+                                }
+                                return shards.getFirst().read();
+                            }
+                        });
             }
         }
     }
