@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Outcome.Ending;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +70,7 @@ class FarFutureTest {
                     slow-node: { nodes: [n0], factor: 100 }
                 """
             })
+    @Tag("extended")
     void neverComes(String system) {
         var text = new Source("far.yaml", FRAME + system);
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(text, Map.of());

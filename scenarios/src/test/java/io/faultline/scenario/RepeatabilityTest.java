@@ -45,6 +45,7 @@ class RepeatabilityTest {
     /// otherwise and lives elsewhere.
     @Test
     @Tag("compatibility")
+    @Tag("extended")
     void anotherJvmDoesNotMatter() throws Exception {
         var expected = fingerprint(42);
         assertThat(

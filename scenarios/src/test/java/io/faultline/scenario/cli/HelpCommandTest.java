@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,7 @@ class HelpCommandTest {
         "interruptEvery, preemptEvery",
         "programs.stepsTake, programs.stepTime"
     })
+    @Tag("extended")
     void aRenamedTopicKeepsItsFormerName(String former, String current) {
         var help = Cli.run("help", former);
         assertThat(help.code()).isZero();

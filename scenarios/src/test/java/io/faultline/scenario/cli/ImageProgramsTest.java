@@ -134,6 +134,7 @@ class ImageProgramsTest {
 
     @Test
     @Tag("quick")
+    @Tag("extended")
     void aContainersInitialSetUpIsDurableBeforeAnyFault() throws IOException {
         writeServerImage();
 

@@ -51,6 +51,7 @@ class NativeServerCommandsTest {
 
     @Test
     @Tag("quick")
+    @Tag("extended")
     void doctorReportsTheSupervisorAndEveryServer() {
         ServerScenarios.assumeServerAvailable(ServiceKind.POSTGRES);
 

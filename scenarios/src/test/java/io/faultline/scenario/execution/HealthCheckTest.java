@@ -45,6 +45,7 @@ class HealthCheckTest {
 
     @ParameterizedTest
     @CsvSource({"5s, 2", "2s, 1"})
+    @Tag("extended")
     void onlyAPauseThatOutlastsTheRetriesRestartsAProgram(String pause, int starts) {
         var result =
                 InlineRuns.run(

@@ -44,6 +44,7 @@ class RemedySearchTest {
     }
 
     @Test
+    @Tag("extended")
     void aTimeoutIsProposedWithItsThresholdAndPriceButTheFaultStays() {
         var explained = explain(HASTY, Map.of(), 2);
 

@@ -9,6 +9,7 @@ import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.cli.Main;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +153,7 @@ class FormatsTest {
     }
 
     @Test
+    @Tag("extended")
     void whatAnExplanationIsMadeOfIsDocumented() throws IOException {
         run(
                 "explain",
