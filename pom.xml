@@ -50,7 +50,7 @@
     <excludedGroups>extended | (${slow.tests})</excludedGroups>
     <!-- Short test runs finish before C2 compilation pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit>
-    <!-- Long ones gain from C2 if it compiles later, inlines less and skips most loop optimisations. So do PMD, and javac inside Maven (.mvn/jvm.config). -->
+    <!-- Long ones gain from C2 if it compiles later, inlines less and skips most loop optimisations. So does javac inside Maven (.mvn/jvm.config). -->
     <test.jit.long>-XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000 -XX:Tier3BackEdgeThreshold=10000 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=120000 -XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5 -XX:-UseSuperWord</test.jit.long>
     <test.memory>-XX:+UseParallelGC -XX:MetaspaceSize=256m ${jvm.pages}</test.memory>
     <!-- The default of the JVM, since an argument cannot be empty. The profile huge-pages changes it. -->

@@ -69,7 +69,16 @@
             <configuration>
               <executable>${java.executable}</executable>
               <includePluginDependencies>true</includePluginDependencies>
-              <commandlineArgs>${test.jit.long} -XX:+UseSerialGC -Xms768m ${jvm.pages} --enable-native-access=ALL-UNNAMED --class-path %classpath .mvn/Lint.java</commandlineArgs>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-Xms768m</argument>
+                <argument>${jvm.pages}</argument>
+                <argument>--enable-native-access=ALL-UNNAMED</argument>
+                <argument>--class-path</argument>
+                <classpath/>
+                <argument>.mvn/Lint.java</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
