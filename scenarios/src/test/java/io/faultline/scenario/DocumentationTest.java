@@ -52,6 +52,7 @@ class DocumentationTest {
 
     @ParameterizedTest
     @MethodSource("examples")
+    @Tag("extended")
     void everyExampleRunsAndHolds(Path page, String example) {
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY)

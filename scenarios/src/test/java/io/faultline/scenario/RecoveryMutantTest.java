@@ -6,6 +6,7 @@ import io.faultline.scenario.Mutation.Returns;
 import io.faultline.scenario.Mutation.Says;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -62,6 +63,7 @@ class RecoveryMutantTest {
 
     @ParameterizedTest
     @MethodSource("mutants")
+    @Tag("extended")
     void eachMutantViolatesExactlyItsChecksAndTheOriginalViolatesNone(Mutant mutant)
             throws ReflectiveOperationException {
         assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS_SCENARIO)).isEmpty();

@@ -51,6 +51,7 @@ class SameSeedTest {
     }
 
     @Test
+    @Tag("extended")
     void aJvmWithAnotherTimeZoneAndLocaleGivesTheSameFingerprint() throws Exception {
         assertThat(
                         runInAnotherJvm(

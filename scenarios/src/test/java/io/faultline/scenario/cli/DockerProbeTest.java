@@ -49,6 +49,7 @@ class DockerProbeTest {
 
     @Test
     @Tag("quick")
+    @Tag("extended")
     void faultlineGivesTheDocumentedObservations() throws IOException {
         Files.writeString(directory.resolve(".env"), "IMAGE=./app.tar");
         assertThat(observedInFaultline()).containsExactlyInAnyOrderElementsOf(documented(false));

@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ class FullDiskTest {
                         + " --pairs 0",
                 "shrunk.yaml    | shrink failures/load-transfer --budget 1s",
             })
+    @Tag("extended")
     void aFailedWriteNamesTheFileAndExitsWith74(String file, String command) throws IOException {
         Files.createSymbolicLink(folder.resolve(file), Path.of("/dev/full"));
         var end = Cli.run((command + " --quiet --out " + folder).split(" "));

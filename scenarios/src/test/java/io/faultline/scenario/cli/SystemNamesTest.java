@@ -89,6 +89,7 @@ class SystemNamesTest {
 
     /// A heartbeat is rarely old enough to exceed 13999 ms, so few seeds cannot show it.
     @Test
+    @Tag("extended")
     void tuneSkipsSettingsThatLintRejects() throws IOException {
         var tune =
                 runCampaign(

@@ -49,6 +49,7 @@ class ChainClosedFormsTest {
 
     /// A hedged call outlasts t > h with the probability exp(-t/m) exp(-(t-h)/m).
     @Test
+    @Tag("extended")
     void hedgingShortensTheTailAsTheMinimumOfTwoExponentialTimesDoes() {
         double unhedged = 10 * Math.log(100);
         double hedged = (unhedged + 10) / 2;

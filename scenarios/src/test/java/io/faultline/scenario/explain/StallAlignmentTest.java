@@ -50,6 +50,7 @@ class StallAlignmentTest {
 
     @Test
     @Tag("quick")
+    @Tag("extended")
     void runsDivergeWhenTheKillBegins() {
         var kill = "{ at: 1s, kill: { nodes: [host] } }";
         long seed =

@@ -34,6 +34,7 @@ class CommandProjectsTest {
 
     @Test
     @Tag("quick")
+    @Tag("extended")
     void aServiceWithoutAnOpenApiDocumentGetsAReadOnlyClient() throws IOException {
         copyProject("node", "node");
 

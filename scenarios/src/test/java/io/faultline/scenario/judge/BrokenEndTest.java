@@ -161,6 +161,7 @@ expect: { eventually: [{ buckets-served: { within: 5s } }] }
 
         @ParameterizedTest
         @CsvSource({"1000, true", "0, false"})
+        @Tag("extended")
         void requestsThatStayUnansweredDoNotHold(int retries, boolean isBroken) {
             var result =
                     InlineRuns.run(

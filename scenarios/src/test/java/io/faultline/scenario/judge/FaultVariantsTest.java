@@ -492,6 +492,7 @@ class FaultVariantsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("triggers")
+    @Tag("extended")
     void anyFaultThatTriggersTheDefectGivesTheSameVerdict(Variant variant) {
         var run = variant.changed.run();
 

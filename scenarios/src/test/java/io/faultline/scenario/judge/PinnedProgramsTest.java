@@ -67,6 +67,7 @@ class PinnedProgramsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("nativeNames")
+    @Tag("extended")
     void aRunOfNativeProgramsMatchesItsPinnedVerdict(String name) {
         assertPinnedVerdict(name);
     }

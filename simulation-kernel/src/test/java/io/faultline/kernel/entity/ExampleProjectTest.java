@@ -2,6 +2,7 @@ package io.faultline.kernel.entity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ class ExampleProjectTest {
     private static final Path PROJECT = Path.of("../docs/examples/entities");
 
     @Test
+    @Tag("extended")
     void theEntitiesPrintWhatTheReadmeShows(@TempDir Path classes) throws Exception {
         var source = readmeCodeBlock("java\n");
         assertThat(PROJECT.resolve("src/main/java/Heartbeats.java")).hasContent(source);
