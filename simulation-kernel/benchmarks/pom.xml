@@ -14,10 +14,10 @@
 
   <properties>
     <jmh.version>1.37</jmh.version>
-    <kotlin.version>2.3.0</kotlin.version>
+    <kotlin.version>2.4.21</kotlin.version>
 
-    <dsol.version>4.2.1</dsol.version>
-    <kalasim.version>1.0.6</kalasim.version>
+    <dsol.version>4.3.2</dsol.version>
+    <kalasim.version>1.3.6</kalasim.version>
 
     <!-- What verify passes on to the benchmarks. -->
     <benchmarks/>
@@ -30,7 +30,18 @@
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-kernel</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
     <dependency><groupId>ca.umontreal.iro.simul</groupId><artifactId>ssj</artifactId><version>${ssj.version}</version></dependency>
-    <dependency><groupId>com.github.holgerbrandl</groupId><artifactId>kalasim</artifactId><version>${kalasim.version}</version></dependency>
+    <dependency>
+      <groupId>com.github.holgerbrandl</groupId>
+      <artifactId>kalasim</artifactId>
+      <version>${kalasim.version}</version>
+      <exclusions>
+        <!-- Only for exporting statistics as data frames. -->
+        <exclusion><groupId>com.github.holgerbrandl</groupId><artifactId>kdfutils</artifactId></exclusion>
+        <exclusion><groupId>org.jetbrains.kotlinx</groupId><artifactId>dataframe-csv</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <!-- kalasim uses it, but gets it only through the excluded libraries. -->
+    <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-reflect</artifactId><version>${kotlin.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>nl.tudelft.simulation</groupId><artifactId>dsol-core</artifactId><version>${dsol.version}</version></dependency>
     <!-- Says nothing where kalasim would log. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>${slf4j.version}</version><scope>runtime</scope></dependency>
@@ -58,7 +69,7 @@
             <phase>process-sources</phase>
             <goals><goal>compile</goal></goals>
             <configuration>
-              <jvmTarget>21</jvmTarget>
+              <jvmTarget>25</jvmTarget>
               <!-- A daemon would outlive the build, and be there when it measures. -->
               <useDaemon>false</useDaemon>
               <sourceDirs>

@@ -4,7 +4,7 @@ import io.faultline.benchmark.Subject
 import io.faultline.benchmark.hold.Hops
 import io.faultline.benchmark.hold.Place
 import kotlin.time.Duration.Companion.nanoseconds
-import kotlinx.datetime.Instant
+import kotlin.time.Instant
 import org.kalasim.Component
 import org.kalasim.Environment
 import org.kalasim.createSimulation
