@@ -36,7 +36,7 @@ class FailuresTest {
             Pattern.compile(
                     "(?m)^\\| `failures/([a-z-]+)` \\| `([^|`]+)` \\| (\\d) \\| ([^|]+) \\|$");
     private static final Pattern CHANGE = Pattern.compile("`([^`=]+)=([^`]+)`");
-    private static final long SEEDS = Boolean.getBoolean("validation") ? 6 : 1;
+    private static final long SEEDS = Boolean.getBoolean("validation") ? 6 : 3;
 
     /// A row of the table on the page.
     record Row(String name, String verdict, int exitCode, Map<String, String> changes) {

@@ -92,7 +92,7 @@ class EventListTest {
         for (int i = 0; i < pending; i++) {
             post(list, reference, event(increments.draw(random), random, sequence++));
         }
-        int steps = Boolean.getBoolean("validation") ? 20_000 : 2_000;
+        int steps = Boolean.getBoolean("validation") ? 20_000 : 5_000;
         for (int step = 0; step < steps; step++) {
             var expected = reference.poll();
             var taken = list.poll(Long.MAX_VALUE);
