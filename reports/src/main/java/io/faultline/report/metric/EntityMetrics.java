@@ -55,6 +55,10 @@ public enum EntityMetrics implements Metric {
                     Metrics.UNNECESSARY_FAILURES,
                     Metrics.NEEDLESS_FAILOVERS);
 
+    /// Those that follow from what entities state, and so need no messages in the trace.
+    public static final List<EntityMetrics> OF_STATEMENTS =
+            List.of(ROLE_VACANCY, PHASE_LATENCY, CUSTOM_LATENCY);
+
     private final String key = Kind.name(this).replace('-', '.');
     private final Tag tag;
     private final String description;
