@@ -21,6 +21,16 @@ public record NeededMetrics(Scenario scenario) {
                     .map(Metric::key)
                     .collect(Collectors.toUnmodifiableSet());
 
+    /// Whether a threshold names another metric, which may count messages, timers or losses.
+    public boolean mayReadTraffic() {
+        for (var measured : scenario.thresholds().keySet()) {
+            if (!ALWAYS.contains(Judge.part(measured).metric().key())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Whether every run of the scenario has a measurement, unless it has nothing to measure.
     ///
     /// @param name that of a metric, or of a part such as `client.latency{operation:read}`

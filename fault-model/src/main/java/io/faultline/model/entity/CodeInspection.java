@@ -228,6 +228,9 @@ final class CodeInspection {
                 && AllowedCalls.dependsOnParallelOrder(jdkCalls)) {
             refuse(Escape.THREAD, method + " on a parallel stream");
         }
+        if (Throwable.class.isAssignableFrom(owner) && method.endsWith("StackTrace")) {
+            capabilities.add(Capability.STACK_TRACES);
+        }
         if (callsBackUnderMonitor(owner, method)) {
             capabilities.add(Capability.MONITORS);
         }

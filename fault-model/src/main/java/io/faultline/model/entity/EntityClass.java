@@ -52,6 +52,8 @@ public final class EntityClass {
         HISTORY,
         EXIT,
         MONITORS,
+        /// It reads or prints the stack traces of exceptions.
+        STACK_TRACES,
         /// It can declare a peer failed.
         BELIEFS
     }

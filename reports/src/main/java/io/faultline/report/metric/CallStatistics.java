@@ -3,8 +3,8 @@ package io.faultline.report.metric;
 import io.faultline.report.metric.ResponseWait.Ending;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.TreeSet;
 
 /// Computes latency, error rate and outage metrics from the calls that client programs made in a
 /// run. All metrics of a run share one instance, which caches the timed calls until the trace
@@ -88,35 +88,31 @@ final class CallStatistics {
 
     /// The periods in which any call is waiting, divided at each response.
     Samples responseGaps(Sieve sieve) {
-        var responses = new TreeSet<Long>();
         var selected = selectedCalls(sieve);
+        var responses = new long[selected.size()];
+        int count = 0;
         for (var call : selected) {
             if (call.ending() == Ending.ANSWERED) {
-                responses.add(call.until().nanos());
+                responses[count++] = call.until().nanos();
             }
         }
+        Arrays.sort(responses, 0, count);
         var gaps = new Samples();
-        long from = 0;
-        long until = 0;
-        for (var call : selected) {
-            if (call.from().nanos() > until) {
-                splitAtResponses(from, until, responses.subSet(from, until), sieve, gaps);
-                from = call.from().nanos();
+        int next = 0;
+        int call = 0;
+        while (call < selected.size()) {
+            long from = selected.get(call).from().nanos();
+            long until = from;
+            while (call < selected.size() && selected.get(call).from().nanos() <= until) {
+                until = Math.max(until, selected.get(call++).until().nanos());
             }
-            until = Math.max(until, call.until().nanos());
+            while (next < count && responses[next] <= until) {
+                addIfPositive(sieve.overlap(from, responses[next]), gaps);
+                from = Math.max(from, responses[next++]);
+            }
+            addIfPositive(sieve.overlap(from, until), gaps);
         }
-        splitAtResponses(from, until, responses.subSet(from, until), sieve, gaps);
         return gaps;
-    }
-
-    private static void splitAtResponses(
-            long from, long until, Iterable<Long> responses, Sieve sieve, Samples gaps) {
-        long start = from;
-        for (long response : responses) {
-            addIfPositive(sieve.overlap(start, response), gaps);
-            start = response;
-        }
-        addIfPositive(sieve.overlap(start, until), gaps);
     }
 
     private static void addIfPositive(long nanos, Samples gaps) {

@@ -75,12 +75,7 @@ public enum EntityMetrics implements Metric {
         ObjLongConsumer<String> add = (name, nanos) -> named.apply(name).add(nanos);
         switch (this) {
             case METHOD_LATENCY -> {
-                readDurations(
-                        sieve,
-                        add,
-                        MessageReceived.class,
-                        ResponseReceived.class,
-                        RpcTimedOut.class);
+                readMethodLatencies(sieve, add);
                 OmittedTraffic.in(sieve.trace()).ifPresent(it -> it.addLatenciesTo(named));
             }
             case ROLE_VACANCY -> readVacancies(sieve, add);
@@ -88,12 +83,18 @@ public enum EntityMetrics implements Metric {
                     PhasePeriod.in(sieve.trace()).stream()
                             .filter(it -> sieve.takes(it.end()))
                             .forEach(it -> add.accept(it.phase(), it.length().toNanos()));
-            case CUSTOM_LATENCY -> readDurations(sieve, add, DurationMeasured.class);
+            case CUSTOM_LATENCY -> {
+                for (var entry : sieve.trace().only(DurationMeasured.class)) {
+                    if (sieve.takes(entry) && entry.what() instanceof DurationMeasured it) {
+                        add.accept(it.name(), it.duration().toNanos());
+                    }
+                }
+            }
         }
         return new TreeMap<>(samples);
     }
 
-    private static void readDurations(Sieve sieve, ObjLongConsumer<String> add, Class<?>... kinds) {
+    private static void readMethodLatencies(Sieve sieve, ObjLongConsumer<String> add) {
         var timedOut = new HashMap<Integer, String>(); // looked up, never iterated
         Annotation.in(sieve.trace(), RpcTimedOut.MessageType.class)
                 .forEach(it -> timedOut.put(it.entry().index(), it.value().name()));
@@ -101,7 +102,9 @@ public enum EntityMetrics implements Metric {
         var asked = sieve.value(Tag.METHOD).orElse("");
         BiFunction<String, Optional<String>, String> name =
                 (method, type) -> method.equals(asked) ? method : type.orElse(method);
-        for (var entry : sieve.trace().only(kinds)) {
+        for (var entry :
+                sieve.trace()
+                        .only(MessageReceived.class, ResponseReceived.class, RpcTimedOut.class)) {
             if (sieve.takes(entry)) {
                 switch (entry.what()) {
                     case MessageReceived it when !it.blocking() ->
@@ -118,7 +121,7 @@ public enum EntityMetrics implements Metric {
                                             it.method(),
                                             Optional.ofNullable(timedOut.get(entry.index()))),
                                     it.latency().toNanos());
-                    case DurationMeasured it -> add.accept(it.name(), it.duration().toNanos());
+
                     default -> {}
                 }
             }
@@ -134,12 +137,14 @@ public enum EntityMetrics implements Metric {
                 .forEach(it ->
                         held.computeIfAbsent(it.role(), _ -> new ArrayList<>())
                                 .add(new Interval(it.from(), it.to())));
-        held.forEach((role, periods) ->
-                new Interval(0, sieve.end().nanos())
-                        .without(periods).stream()
-                                .mapToLong(it -> sieve.overlap(it.from(), it.to()))
-                                .filter(it -> it > 0)
-                                .forEach(it -> add.accept(role, it)));
+        held.forEach((role, periods) -> {
+            for (var vacancy : new Interval(0, sieve.end().nanos()).without(periods)) {
+                long nanos = sieve.overlap(vacancy.from(), vacancy.to());
+                if (nanos > 0) {
+                    add.accept(role, nanos);
+                }
+            }
+        });
     }
 
     /// The part with one value of its tag.

@@ -115,8 +115,8 @@ public final class Measuring {
     }
 
     /// Adds the latencies of a finished run of entities, for each method, role and name.
-    public void addEntities(Frame frame) {
-        for (var metric : EntityMetrics.values()) {
+    public void addEntities(List<EntityMetrics> metrics, Frame frame) {
+        for (var metric : metrics) {
             var parts =
                     metric.measureEach(
                             Sieve.of(Map.of(), course(new Part(metric, Map.of())), frame, calls));

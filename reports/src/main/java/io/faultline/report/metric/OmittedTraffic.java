@@ -70,6 +70,15 @@ public final class OmittedTraffic {
         };
     }
 
+    /// Annotates a trace that has no messages or timers at all, and whose metrics count none.
+    public static void markAllOmitted(Trace trace) {
+        var omitted = new OmittedTraffic();
+        omitted.since = SimTime.ZERO;
+        if (trace.size() > 0) {
+            new Annotation<>(trace.get(0), omitted).attachTo(trace);
+        }
+    }
+
     /// Empty if a trace is complete.
     public static Optional<OmittedTraffic> in(Trace trace) {
         var found = Annotation.in(trace, OmittedTraffic.class);

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -124,9 +125,9 @@ public record Part(Metric metric, Map<Tag, String> tags) {
 
     /// The tags of a part that is measured in a run, as in `during:chaos,phase:rebalancing`.
     public String label() {
-        return tags.entrySet().stream()
-                .map(tag -> tag.getKey().label() + ":" + tag.getValue())
-                .collect(Collectors.joining(","));
+        var label = new StringJoiner(",");
+        tags.forEach((tag, value) -> label.add(tag.label() + ":" + value));
+        return label.toString();
     }
 
     /// Whose beliefs and decisions are measured.

@@ -4,11 +4,10 @@ import io.faultline.kernel.SimTime;
 import io.faultline.report.invariant.history.ClientCall.Status;
 import io.faultline.report.invariant.history.TimedCall;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /// One call of a client program, with the interval in which the client had no successful response.
 /// The client latency and outage metrics are computed from these.
@@ -33,23 +32,50 @@ record ResponseWait(String client, String operation, SimTime from, SimTime until
     /// @param isOver whether the run has ended; otherwise no duration exceeds its final value
     static List<ResponseWait> in(List<TimedCall> calls, SimTime now, boolean isOver) {
         var retries = new Retries(now, isOver);
-        calls.forEach(retries::add);
-        return calls.stream().map(retries::waitOf).toList();
+        var series = new Series[calls.size()];
+        for (int i = 0; i < series.length; i++) {
+            series[i] = retries.add(calls.get(i));
+        }
+        var waits = new ArrayList<ResponseWait>(series.length);
+        for (int i = 0; i < series.length; i++) {
+            waits.add(retries.waitOf(calls.get(i), series[i]));
+        }
+        return waits;
     }
 
     /// One client's calls of one operation, which stand in for each other's retries.
     private static final class Series {
+        private final String operation;
 
-        private final NavigableMap<Integer, SimTime> responseTimes =
-                new TreeMap<>(); // by invocation
+        /// In order of invocation.
+        private final List<TimedCall> answered = new ArrayList<>();
+
+        /// The first of these that was invoked after the last failed call that was looked up.
+        private int cursor;
+
         private SimTime lastAttemptAt = SimTime.ZERO;
+
+        Series(String operation) {
+            this.operation = operation;
+        }
+
+        /// The first answered call that was invoked after an entry; null if there is none.
+        TimedCall answeredAfter(int entry) {
+            while (cursor > 0 && answered.get(cursor - 1).invocationIndex() > entry) {
+                cursor--;
+            }
+            while (cursor < answered.size() && answered.get(cursor).invocationIndex() <= entry) {
+                cursor++;
+            }
+            return cursor < answered.size() ? answered.get(cursor) : null;
+        }
     }
 
     private static final class Retries {
 
         private final SimTime now;
         private final boolean isRunOver;
-        private final Map<List<String>, Series> series = new HashMap<>(); // never iterated
+        private final Map<String, List<Series>> seriesByClient = new HashMap<>(); // never iterated
         private SimTime lastResponseAt = SimTime.ZERO;
 
         Retries(SimTime now, boolean isRunOver) {
@@ -57,30 +83,30 @@ record ResponseWait(String client, String operation, SimTime from, SimTime until
             this.isRunOver = isRunOver;
         }
 
-        void add(TimedCall call) {
+        Series add(TimedCall call) {
             var own = series(call);
             own.lastAttemptAt = later(own.lastAttemptAt, endTime(call));
             if (call.call().status() == Status.OK) {
-                own.responseTimes.put(call.invocationIndex(), endTime(call));
+                own.answered.add(call);
                 lastResponseAt = later(lastResponseAt, endTime(call));
             }
+            return own;
         }
 
-        ResponseWait waitOf(TimedCall call) {
+        ResponseWait waitOf(TimedCall call, Series own) {
             var from = new SimTime(call.fromNanos());
             var until = endTime(call);
             var ending = Ending.ANSWERED;
             if (call.call().status() != Status.OK) {
                 ending = Ending.FAILED;
                 if (!isCutOff(call)) {
-                    until = endOfRetries(call);
+                    until = endOfRetries(call, own);
                 } else if (until.isBefore(from.plus(TimedCall.HANG_THRESHOLD))
                         || call.call().endIndex().isEmpty() && !isRunOver) {
                     ending = Ending.CUT_OFF;
                 }
             }
-            return new ResponseWait(
-                    call.client(), call.call().operationName(), from, until, ending);
+            return new ResponseWait(call.client(), own.operation, from, until, ending);
         }
 
         /// A client that exits with an error during a call has given up on it.
@@ -90,20 +116,26 @@ record ResponseWait(String client, String operation, SimTime from, SimTime until
 
         /// Without a successful retry, the wait lasts to the end of the run, unless the operation
         /// worked earlier and the client merely stopped calling it while the service went on.
-        private SimTime endOfRetries(TimedCall failed) {
-            var own = series(failed);
-            var retry = own.responseTimes.higherEntry(failed.call().endIndex().orElseThrow());
+        private SimTime endOfRetries(TimedCall failed, Series own) {
+            var retry = own.answeredAfter(failed.call().endIndex().orElseThrow());
             if (retry != null) {
-                return retry.getValue();
+                return endTime(retry);
             }
             boolean hasStopped =
-                    !own.responseTimes.isEmpty() && lastResponseAt.isAfter(own.lastAttemptAt);
+                    !own.answered.isEmpty() && lastResponseAt.isAfter(own.lastAttemptAt);
             return hasStopped || !isRunOver ? own.lastAttemptAt : now;
         }
 
         private Series series(TimedCall call) {
-            return series.computeIfAbsent(
-                    List.of(call.client(), call.call().operationName()), _ -> new Series());
+            var operation = call.call().operationName();
+            var own = seriesByClient.computeIfAbsent(call.client(), _ -> new ArrayList<>());
+            for (var series : own) {
+                if (series.operation.equals(operation)) {
+                    return series;
+                }
+            }
+            own.add(new Series(operation));
+            return own.getLast();
         }
 
         private static SimTime endTime(TimedCall call) {

@@ -13,6 +13,7 @@ import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.PlacementTracker;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -45,7 +46,10 @@ public final class Sieve {
         this.to = to;
         this.frame = frame;
         this.calls = calls;
-        whereabouts = tags.isEmpty() ? null : course.placements();
+        whereabouts =
+                Collections.disjoint(tags.keySet(), Tag.OF_WHEREABOUTS)
+                        ? null
+                        : course.placements();
     }
 
     /// Everything belongs to it, as the controller in charge sees the run.
@@ -152,7 +156,7 @@ public final class Sieve {
 
     /// Whether a partition belongs to it now, as far as place and faults go.
     boolean takes(PartitionId partition) {
-        return tags.isEmpty()
+        return whereabouts == null
                 || isAt(partition)
                         && is(
                                 Tag.FAULT,
@@ -177,7 +181,7 @@ public final class Sieve {
     }
 
     private boolean isAt(PartitionId partition) {
-        return tags.isEmpty()
+        return whereabouts == null
                 || is(Tag.PARTITION, partition)
                         && isOn(whereabouts.placementOf(partition).orElse(null));
     }

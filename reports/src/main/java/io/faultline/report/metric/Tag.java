@@ -130,6 +130,9 @@ public enum Tag {
     /// The tags of what concerns a partition that a fault may have taken out.
     static final List<Tag> OF_FAULT = and(OF_PARTITION, FAULT);
 
+    /// Those that ask where a partition is, or which fault has taken it out.
+    static final List<Tag> OF_WHEREABOUTS = List.of(PARTITION, NODE, REGION, ZONE, RACK, FAULT);
+
     /// The tags of what concerns a message.
     static final List<Tag> OF_MESSAGE = List.of(DURING, MESSAGE, FROM, TO);
 
