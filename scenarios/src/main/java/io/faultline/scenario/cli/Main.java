@@ -10,6 +10,7 @@ import io.faultline.scenario.campaign.DirectoryLock;
 import io.faultline.scenario.execution.WorkerBypass;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.worker.JobMain;
 import io.faultline.scenario.worker.LostJvmException;
 
 import picocli.AutoComplete.GenerateCompletion;
@@ -99,7 +100,10 @@ public final class Main implements Runnable {
 
     @Spec private CommandSpec spec;
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        if (arguments.length == 1 && arguments[0].equals(JobMain.class.getName())) {
+            JobMain.main(arguments); // See JvmCommand.fromStartCache.
+        }
         boolean isRun = arguments.length > 0 && arguments[0].equals("run");
         if (isRun) {
             Preloading.startInBackground();

@@ -76,6 +76,9 @@ final class TrainingRun {
             """
                     .formatted(NATIVE_PROGRAM_YAML);
 
+    /// Enough for brief seeds, and for most kinds of fault.
+    private static final String ENTITY_SEEDS = "--seeds=1..40";
+
     private TrainingRun() {}
 
     /// The JVM options that turn a start of Faultline into a training run.
@@ -117,6 +120,7 @@ final class TrainingRun {
                 var programs =
                         Files.writeString(folder.resolve("programs.yaml"), PROGRAMS_SCENARIO);
                 Main.run(nowhere, nowhere, "check", programs.toString());
+                trainOnEntities(folder, nowhere);
                 new ResultsIndex(folder).write();
                 if (Boolean.getBoolean(WITH_WORKERS_PROPERTY)) {
                     trainOnPrograms(Files.createDirectory(folder.resolve("training")), nowhere);
@@ -128,6 +132,30 @@ final class TrainingRun {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// Compiles the templates of `init`, and searches them as they are and with a defect.
+    private static void trainOnEntities(Path folder, PrintWriter nowhere) {
+        var register = folder.resolve("register");
+        Main.run(nowhere, nowhere, "init", "--entities", register.toString());
+        var file = register.resolve("my-protocol.yaml").toString();
+        Main.run(
+                nowhere,
+                nowhere,
+                "search",
+                file,
+                ENTITY_SEEDS,
+                "--set=sync=false",
+                "--out",
+                register.resolve("broken").toString());
+        Main.run(
+                nowhere,
+                nowhere,
+                "search",
+                file,
+                ENTITY_SEEDS,
+                "--out",
+                register.resolve("correct").toString());
     }
 
     private static void trainOnPrograms(Path folder, PrintWriter nowhere) throws IOException {

@@ -62,13 +62,14 @@ record FreshJvmRun(String scenario, List<String> places, SimTime end) implements
 
     private static JvmCommand command(long events) {
         var options = new ArrayList<>(List.of("-Xmx" + Runtime.getRuntime().maxMemory()));
-        if (StableOrder.canHashEnums()) {
+        var cached = JvmCommand.fromStartCache();
+        if (cached.isEmpty() && StableOrder.canHashEnums()) {
             options.add("--add-opens=java.base/java.lang=ALL-UNNAMED");
         }
         if (events > SHORT_RUN_EVENTS) {
             options.add("-XX:TieredStopAtLevel=4");
         }
-        return JvmCommand.WITHOUT_JDK_PATCH.withOptions(options);
+        return cached.orElse(JvmCommand.WITHOUT_JDK_PATCH).withOptions(options);
     }
 
     @Override
@@ -80,6 +81,7 @@ record FreshJvmRun(String scenario, List<String> places, SimTime end) implements
                         .parse(new Source("the scenario", scenario), Map.of());
         var system = SystemRuntime.of(parsed);
         var world = InProcessRunner.prepareWorld(parsed, Alteration.NONE);
+        system.omitTraffic(world);
         var simulation = world.network().simulation();
         watcher.accept(system.handle(world));
         try {

@@ -12,7 +12,7 @@ import java.util.concurrent.SynchronousQueue;
 
 /// The main class of a worker JVM (see [WorkerJvm]). Reads serialised jobs and interrupts from
 /// standard input, executes one job at a time, and writes progress and results to standard output.
-final class JobMain {
+public final class JobMain {
 
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(200);
 
