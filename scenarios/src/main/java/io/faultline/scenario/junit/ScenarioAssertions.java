@@ -1,5 +1,6 @@
 package io.faultline.scenario.junit;
 
+import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
@@ -25,14 +26,7 @@ public final class ScenarioAssertions {
         var conditions = SearchAssertions.NONE;
         for (long seed :
                 Seeds.parse(System.getProperty(ScenarioExtension.SEEDS_PARAMETER, seeds))) {
-            var run = Run.of(scenario.withSeed(seed), "", "");
-            if (!run.held()) {
-                report(scenario, seed);
-                throw new AssertionError(
-                        "seed %s failed once and then held, so the run is not deterministic: %s"
-                                .formatted(seed, run.summary()));
-            }
-            conditions = conditions.merge(SearchAssertions.ofEntities(run));
+            conditions = conditions.merge(assertHolds(scenario, seed));
         }
         // The property selects seeds to debug, which need not reach anything.
         if (!conditions.unsatisfied().isEmpty()
@@ -41,6 +35,26 @@ public final class ScenarioAssertions {
                     "seeds %s never satisfied: %s"
                             .formatted(seeds, String.join(", ", conditions.unsatisfied())));
         }
+    }
+
+    /// @return the conditions of entities that must be true sometimes
+    private static SearchAssertions assertHolds(Scenario scenario, long seed) {
+        boolean wasViolated = false;
+        if (scenario.entities().isPresent()) {
+            var brief = Run.briefly(scenario.withSeed(seed), new Run.Options("", ""));
+            if (brief.held()) {
+                return SearchAssertions.ofEntities(brief.run().output().invariants());
+            }
+            wasViolated = brief.verdict().answer() == Answer.VIOLATED;
+        }
+        var run = Run.of(scenario.withSeed(seed), "", "");
+        if (wasViolated || !run.held()) {
+            report(scenario, seed);
+            throw new AssertionError(
+                    "seed %s failed once and then held, so the run is not deterministic: %s"
+                            .formatted(seed, run.summary()));
+        }
+        return SearchAssertions.ofEntities(run);
     }
 
     private static void report(Scenario scenario, long seed) {

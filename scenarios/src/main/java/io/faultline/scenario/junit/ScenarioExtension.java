@@ -1,6 +1,8 @@
 package io.faultline.scenario.junit;
 
 import io.faultline.scenario.Judge;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Seeds;
@@ -52,10 +54,12 @@ final class ScenarioExtension implements TestTemplateInvocationContextProvider {
                                 context.getRequiredTestMethod().getName());
         return StreamSupport.stream(seeds.spliterator(), false)
                 .map(seed ->
-                        new SeedTest(new SeedRun(file, seed, results.resolve("seed-" + seed))));
+                        new SeedTest(
+                                scenario,
+                                new SeedRun(file, seed, results.resolve("seed-" + seed))));
     }
 
-    private record SeedTest(SeedRun run)
+    private record SeedTest(Scenario scenario, SeedRun run)
             implements TestTemplateInvocationContext, InvocationInterceptor {
 
         @Override
@@ -74,8 +78,18 @@ final class ScenarioExtension implements TestTemplateInvocationContextProvider {
                 ReflectiveInvocationContext<Method> method,
                 ExtensionContext context)
                 throws Throwable {
-            run.assertExpectationsHold();
+            if (entitiesHold()) {
+                run.deleteResults();
+            } else {
+                run.assertExpectationsHold();
+            }
             body.proceed();
+        }
+
+        /// A seed that holds needs no report.
+        private boolean entitiesHold() {
+            return scenario.entities().isPresent()
+                    && Run.briefly(scenario.withSeed(run.seed()), new Run.Options("", "")).held();
         }
     }
 }

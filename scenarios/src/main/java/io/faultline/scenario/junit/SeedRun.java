@@ -42,7 +42,7 @@ record SeedRun(Path scenarioFile, long seed, Path resultsDirectory) {
         deleteResults();
     }
 
-    private void deleteResults() throws IOException {
+    void deleteResults() throws IOException {
         if (Files.isDirectory(resultsDirectory)) {
             FileTree.createOrClear(resultsDirectory);
             Files.delete(resultsDirectory);
