@@ -26,7 +26,7 @@ public final class InlineRuns {
 
     /// @param arguments for the `%s` in `text`
     public static Result run(String text, Object... arguments) {
-        return Run.of(scenario(text, arguments), "replay", "test").result();
+        return BriefRuns.runBoth(scenario(text, arguments)).result();
     }
 
     /// The judgement of a run whose name begins with `name`.

@@ -13,6 +13,7 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.EntityRole;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.BriefRuns;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Sketch;
 import io.faultline.scenario.Source;
@@ -255,7 +256,7 @@ class ProtocolExamplesTest {
         var scenario = example(protocol).with("bug", bug).scenario();
         var failure =
                 LongStream.rangeClosed(1, 3_000)
-                        .mapToObj(it -> Run.of(scenario.withSeed(it), "", ""))
+                        .mapToObj(it -> BriefRuns.runBoth(scenario.withSeed(it)))
                         .filter(it -> it.result().verdict().answer() == Answer.VIOLATED)
                         .findFirst()
                         .orElseThrow();

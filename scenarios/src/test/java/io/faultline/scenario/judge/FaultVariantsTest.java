@@ -1,5 +1,7 @@
 package io.faultline.scenario.judge;
 
+import static io.faultline.scenario.BriefRuns.runBoth;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.Kind;
@@ -476,7 +478,8 @@ class FaultVariantsTest {
     private static void assertSameExitCode(Variant variant, Run run) {
         int expected =
                 ORIGINAL_EXIT_CODES.computeIfAbsent(
-                        variant.original, it -> it.run().result().verdict().exitCode());
+                        variant.original,
+                        it -> runBoth(it.scenario()).result().verdict().exitCode());
         assertThat(expected != 0).as("whether the original fails").isEqualTo(variant.isDefective);
         assertThat(run.result().verdict().exitCode())
                 .as("%s", run.result().verdict().byUrgency().getFirst())
@@ -487,14 +490,14 @@ class FaultVariantsTest {
     @Tag("extended")
     @MethodSource("harmlessAdditions")
     void aHarmlessFaultChangesNoVerdict(Variant variant) {
-        assertSameExitCode(variant, variant.changed.run());
+        assertSameExitCode(variant, runBoth(variant.changed.scenario()));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("triggers")
     @Tag("extended")
     void anyFaultThatTriggersTheDefectGivesTheSameVerdict(Variant variant) {
-        var run = variant.changed.run();
+        var run = runBoth(variant.changed.scenario());
 
         Assumptions.assumeTrue(
                 variant.isTriggered.test(run.result()), "this kind does not trigger it");
