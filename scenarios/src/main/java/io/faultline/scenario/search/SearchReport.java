@@ -86,7 +86,7 @@ public record SearchReport(
     private static final int MAX_SEED_RANGES = 20;
 
     /// The message for a search in which the seed makes no difference.
-    private static final String IDENTICAL_RUNS_MESSAGE =
+    public static final String IDENTICAL_RUNS_MESSAGE =
             "all seeds produced an identical run, so they count as one: nothing in the scenario is"
                     + " random; add randomness with topology.startJitter=0ms..500ms";
 
@@ -633,7 +633,7 @@ public record SearchReport(
     }
 
     /// The severity for users of a finding, given the name of its diagnosis or guarantee.
-    private static Severity severityOf(String name) {
+    public static Severity severityOf(String name) {
         return Diagnosis.named(name)
                 .map(kind -> kind.harm(name.replaceFirst("^[^{]*\\{?([^}]*)}?$", "$1")))
                 .or(() ->
