@@ -19,16 +19,12 @@ import java.util.TreeSet;
 /// @param prevented failures that do not happen
 /// @param reroll from when on the run has other random numbers, if it has
 /// @param habits what members and clients do not do
-/// @param keepsEarlierEnd whether the run ends as in the releases up to c731e0f: its load stops
-///   although few calls follow the last fault, no health check is repeated, and clients neither
-///   watch deferred writes nor audit convergence
 public record Alteration(
         SortedSet<Integer> without,
         SortedSet<Integer> unscripted,
         List<Prevention> prevented,
         Optional<Reroll> reroll,
-        SortedSet<SuppressibleBehaviour> habits,
-        boolean keepsEarlierEnd) {
+        SortedSet<SuppressibleBehaviour> habits) {
 
     /// A run as its scenario and its seed say.
     public static final Alteration NONE =
@@ -40,13 +36,7 @@ public record Alteration(
             SortedSet<Integer> unscripted,
             List<Prevention> prevented,
             Optional<Reroll> reroll) {
-        this(without, unscripted, prevented, reroll, new TreeSet<>(), false);
-    }
-
-    /// Repeats a run of a release up to c731e0f.
-    public static Alteration keepingEarlierEnd() {
-        return new Alteration(
-                NONE.without, NONE.unscripted, NONE.prevented, NONE.reroll, NONE.habits, true);
+        this(without, unscripted, prevented, reroll, new TreeSet<>());
     }
 
     /// Other chances.

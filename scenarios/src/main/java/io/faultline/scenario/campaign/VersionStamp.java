@@ -18,25 +18,14 @@ public record VersionStamp(List<String> versions) {
                     "(?m)^# by faultline (.*)\n"
                             + "|(?<=^\\{\"schemaVersion\":1,)\"version\":\"([^\"]*)\",");
 
-    /// Releases whose version includes the commit. Their results can be resumed and merged.
-    private static final List<String> COMPATIBLE_RELEASES =
+    /// The releases that name their commit, and had only timed faults for entities.
+    private static final List<String> RELEASES_WITH_TIMED_SWARM =
             List.of(
                     "0.1.0-SNAPSHOT+16ee1b4205b0",
                     "0.1.0-SNAPSHOT+53b80d33de2c",
                     "0.1.0-SNAPSHOT+5b83a76cb466",
                     "0.1.0-SNAPSHOT+4d6bded32820",
                     "0.1.0-SNAPSHOT+c731e0f92070");
-
-    /// The releases up to 53b80d3. Later ones do not belong here.
-    private static final List<String> RELEASES_BEFORE_CONNECTION_FAULTS =
-            COMPATIBLE_RELEASES.subList(0, 2);
-
-    /// The releases up to c731e0f. Later ones do not belong here.
-    private static final List<String> BEFORE_EVIDENCE_OF_RECOVERY =
-            COMPATIBLE_RELEASES.subList(0, 5);
-
-    /// The releases up to 5b83a76. Later ones do not belong here.
-    private static final List<String> BEFORE_UNIFIED_SWARM = COMPATIBLE_RELEASES.subList(0, 3);
 
     private static final String SEPARATOR = ", ";
 
@@ -87,46 +76,15 @@ public record VersionStamp(List<String> versions) {
         return versions.equals(List.of(version));
     }
 
-    /// Whether the given version is known to be a different build, whose model may differ. The
-    /// first releases do not include their commit, so nothing is known about them.
-    public boolean isDifferentBuild(String version) {
-        return !versions.contains(version)
-                && versions.stream().anyMatch(VersionStamp::includesCommit);
-    }
-
-    /// Whether all versions are releases.
-    public boolean areAllReleases() {
-        return versions.stream()
-                .allMatch(it -> !includesCommit(it) || COMPATIBLE_RELEASES.contains(it));
-    }
-
-    /// Whether they precede the faults of connections and DNS in the default swarm of programs.
-    public boolean precedeConnectionFaults() {
-        return versions.stream()
-                .allMatch(it ->
-                        !includesCommit(it) || RELEASES_BEFORE_CONNECTION_FAULTS.contains(it));
-    }
-
-    /// Whether they precede the load that goes on until enough calls follow the last fault.
-    public boolean precedeEvidenceOfRecovery() {
-        return versions.stream()
-                .allMatch(it -> !includesCommit(it) || BEFORE_EVIDENCE_OF_RECOVERY.contains(it));
-    }
-
     /// Whether a release that had only timed faults for entities has executed some of the runs. The
     /// later runs of its search keep such faults.
     public boolean includeTimedSwarm() {
-        return versions.stream().anyMatch(BEFORE_EVIDENCE_OF_RECOVERY::contains);
+        return versions.stream().anyMatch(RELEASES_WITH_TIMED_SWARM::contains);
     }
 
-    /// Whether they precede the common default swarm of all programs, and `clients.settleWithin`.
-    public boolean precedeUnifiedSwarm() {
-        return versions.stream()
-                .allMatch(it -> !includesCommit(it) || BEFORE_UNIFIED_SWARM.contains(it));
-    }
-
-    private static boolean includesCommit(String version) {
-        return version.contains("+");
+    /// Names the versions in a sentence.
+    public String describe() {
+        return versions.isEmpty() ? "an earlier version" : "faultline " + this;
     }
 
     @Override

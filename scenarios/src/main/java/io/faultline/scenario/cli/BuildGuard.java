@@ -29,10 +29,6 @@ final class BuildGuard {
         return BuildManifest.of(scenarios.stream());
     }
 
-    boolean hasPrograms() {
-        return scenarios.stream().anyMatch(scenario -> !scenario.system().code().isEmpty());
-    }
-
     /// Rejects the runs in a directory if they come from another build.
     void requireSameBuild(Path results) throws IOException {
         var stored = BuildManifest.in(results);

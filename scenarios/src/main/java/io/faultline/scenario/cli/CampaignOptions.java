@@ -107,8 +107,7 @@ final class CampaignOptions {
     /// Checks that a directory's runs match this plan, version and build before they are reused.
     void checkResumable(CampaignDirectory folder, String plan) throws IOException {
         if (CampaignDirectory.isCampaignDirectory(folder.path())) {
-            others.checkStoredVersions(
-                    folder.path(), folder.versionStamp(), buildGuard.hasPrograms());
+            others.checkStoredVersions(folder.path(), folder.versionStamp());
             try {
                 folder.checkPlan(plan);
             } catch (IllegalArgumentException e) {

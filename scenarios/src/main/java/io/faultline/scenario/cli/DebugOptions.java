@@ -70,10 +70,7 @@ final class DebugOptions {
     Replay replay(RunSource.Meant meant, Watch watch, PrintWriter err) {
         var scenario = meant.scenario();
         checkOptions(scenario);
-        var options =
-                new Run.Options(meant.command(), Version.text())
-                        .altered(meant.asRecorded())
-                        .watchedBy(watch);
+        var options = new Run.Options(meant.command(), Version.text()).watchedBy(watch);
         if (!debug && !requestsThreadDumps()) {
             return new Replay(Run.of(scenario, options), List.of(), false);
         }

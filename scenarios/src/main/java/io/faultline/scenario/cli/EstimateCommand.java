@@ -180,7 +180,7 @@ final class EstimateCommand implements Callable<Integer> {
             return SplittingLog.begin(
                     resultsDirectory(scenario), scenario, peril, split, Version.text());
         }
-        others.checkStoredVersions(resume, SplittingLog.readVersionStamp(resume), false);
+        others.checkStoredVersions(resume, SplittingLog.readVersionStamp(resume));
         return SplittingLog.resume(resume, scenario, peril, split, Version.text());
     }
 

@@ -49,7 +49,7 @@ import java.util.function.BooleanSupplier;
                 + " reruns them with changes only if --remedies, --counterfactual, --no-return or"
                 + " an option of these analyses is given.",
             "The exit code is 0 if a violation was explained, 2 if the run has no violation, and 5"
-                    + " if it diverges from the recorded run."
+                    + " if it diverges from a run that this version recorded."
         },
         modelTransformer = ScenarioSource.OptionalName.class,
         mixinStandardHelpOptions = true)

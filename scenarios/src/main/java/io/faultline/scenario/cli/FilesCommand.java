@@ -39,7 +39,7 @@ import java.util.concurrent.Callable;
             "Replays a run and copies the files of a host, as they were at a virtual time or just"
                     + " before and after a crash. SCENARIO is usually the results directory of a"
                     + " run or search.",
-            "The exit code is 0, or 5 if the replay diverges from the recorded run."
+            "The exit code is 0, or 5 if the replay diverges from a run that this version recorded."
         },
         mixinStandardHelpOptions = true)
 final class FilesCommand implements Callable<Integer> {

@@ -40,7 +40,7 @@ import java.util.regex.PatternSyntaxException;
             "Prints the output of programs, with virtual times, faults and restarts. SCENARIO is"
                     + " usually the results directory of a run. For a search, or a scenario file,"
                     + " the seed is replayed.",
-            "The exit code is 0, or 5 if the replay diverges from the recorded run."
+            "The exit code is 0, or 5 if the replay diverges from a run that this version recorded."
         },
         mixinStandardHelpOptions = true)
 final class LogsCommand implements Callable<Integer> {

@@ -30,7 +30,9 @@ import java.util.stream.Stream;
         description = {
             "Replays a run and prints its events in readable form. SCENARIO may also be the results"
                     + " directory of a run or search, or a result.json.",
-            "The exit code is the verdict, or 5 if the run diverges from the recorded run."
+            "The exit code is the verdict, or 5 if the run diverges from --fingerprint or from a"
+                + " run that this version recorded. For a run of another version, it says whether"
+                + " the same failure recurs."
         },
         mixinStandardHelpOptions = true)
 final class ReplayCommand implements Callable<Integer> {
@@ -98,7 +100,7 @@ final class ReplayCommand implements Callable<Integer> {
             throw new UsageException("--from must not be later than --to");
         }
         var meant = source.read();
-        var expected = expected(meant.fingerprint());
+        var demanded = demandedFingerprint();
         var err = spec.commandLine().getErr();
         Replay replay;
         try (var watch =
@@ -106,37 +108,35 @@ final class ReplayCommand implements Callable<Integer> {
             replay = debug.replay(meant, watch, err);
             if (watch.isInterrupted() || replay.wasTerminated()) {
                 watch.silence();
-                print(replay, Optional.empty(), Conclusion.INTERRUPTED);
+                print(
+                        replay,
+                        new RerunComparison(Optional.empty(), Optional.empty(), replay.run()),
+                        Conclusion.INTERRUPTED);
                 spec.commandLine().getOut().flush();
                 return Exit.INTERRUPTED;
             }
         }
         var run = replay.run();
-        boolean differs =
-                expected.filter(text -> !run.result().fingerprint().startsWith(text)).isPresent();
+        var comparison = new RerunComparison(meant.before(), demanded, run);
         var result = allowVacuous ? Conclusion.allowVacuous(run.result()) : run.result();
         var conclusion =
-                differs
+                comparison.hasDiverged()
                         ? new Conclusion(Conclusion.Status.DIVERGED, Exit.NOT_REPEATABLE)
                         : result.conclusion();
-        print(replay, expected, conclusion);
-        if (differs) {
+        print(replay, comparison, conclusion);
+        spec.commandLine().getOut().flush();
+        comparison.print(err);
+        if (comparison.hasDiverged() && debug.isDebugging()) {
             err.println(
-                    "faultline: the rerun diverged: its fingerprint is %s; expected %s"
-                            .formatted(run.result().fingerprint(), expected.get()));
-            meant.explainDivergence(run, err);
-            if (debug.isDebugging()) {
-                err.println(
-                        "faultline: a debugger can change a run by setting variables or calling"
-                                + " methods, including toString()");
-            }
+                    "faultline: a debugger can change a run by setting variables or calling"
+                            + " methods, including toString()");
         }
         return conclusion.exitCode();
     }
 
-    private Optional<String> expected(Optional<String> recorded) {
+    private Optional<String> demandedFingerprint() {
         if (fingerprint == null) {
-            return recorded;
+            return Optional.empty();
         }
         var digits = fingerprint.toLowerCase(Locale.ROOT);
         if (!digits.matches("[0-9a-f]{12,64}")) {
@@ -148,7 +148,7 @@ final class ReplayCommand implements Callable<Integer> {
         return Optional.of(digits);
     }
 
-    private void print(Replay replay, Optional<String> expected, Conclusion conclusion)
+    private void print(Replay replay, RerunComparison comparison, Conclusion conclusion)
             throws IOException {
         var run = replay.run();
         boolean onlyDumps = debug.requestsThreadDumps() && from == null && to == null;
@@ -162,7 +162,7 @@ final class ReplayCommand implements Callable<Integer> {
                                         .orElse(run.result().trace()));
         var out = spec.commandLine().getOut();
         if (json) {
-            out.print(json(replay, lines, expected, conclusion));
+            out.print(json(replay, lines, comparison, conclusion));
             return;
         }
         out.println(run.result().scenario() + ", seed " + run.result().seed());
@@ -182,7 +182,7 @@ final class ReplayCommand implements Callable<Integer> {
         replay.dumps().forEach(dump -> ThreadDumps.print(dump, out));
         run.failure().ifPresent(broken -> out.println(Printable.sanitize(broken.getMessage())));
         var status = conclusion.status();
-        boolean isAsRecorded = expected.isPresent() && status != Conclusion.Status.DIVERGED;
+        boolean isAsRecorded = comparison.isSame().orElse(false);
         out.println(
                 status.word()
                         + ", fingerprint "
@@ -202,7 +202,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     private String json(
-            Replay replay, Stream<Line> lines, Optional<String> expected, Conclusion conclusion) {
+            Replay replay, Stream<Line> lines, RerunComparison comparison, Conclusion conclusion) {
         var result = replay.run().result();
         var object =
                 new JsonObject()
@@ -210,11 +210,12 @@ final class ReplayCommand implements Callable<Integer> {
                         .with("seed", result.seed())
                         .with("seedText", Long.toString(result.seed()))
                         .with("fingerprint", result.fingerprint())
-                        .with("expected", expected)
+                        .with("expected", comparison.expected())
+                        .with("same", comparison.isSame())
                         .with(
-                                "same",
-                                expected.map(
-                                        _ -> conclusion.status() != Conclusion.Status.DIVERGED))
+                                "otherVersion",
+                                comparison.ofOtherVersion().map(it -> it.madeBy().toString()))
+                        .with("sameFailure", comparison.isSameFailure())
                         .with("verdict", result.verdict().answer())
                         .with("exitCode", conclusion.exitCode())
                         .with("log", lines.map(ReplayCommand::json));

@@ -1,19 +1,15 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.model.Kind;
 import io.faultline.report.program.PassingRuns;
-import io.faultline.scenario.Alteration;
 import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.StepSwarm;
-import io.faultline.scenario.Swarm;
 import io.faultline.scenario.index.ResultsIndex;
 import io.faultline.scenario.shrink.ShrinkReport;
 import io.faultline.scenario.store.BuildManifest;
 import io.faultline.scenario.store.CampaignDirectory;
-import io.faultline.scenario.store.MachineManifest;
 import io.faultline.scenario.store.Recorded;
 
 import picocli.CommandLine.Mixin;
@@ -69,68 +65,21 @@ final class RunSource {
             return replay + " --seed " + scenario.seed();
         }
 
-        /// What lets a run of an earlier release go as it did.
-        Alteration asRecorded() {
-            return before.filter(it ->
-                            !it.madeBy().isOnlyVersion(Version.text())
-                                    && it.madeBy().precedeEvidenceOfRecovery())
-                            .isPresent()
-                    ? Alteration.keepingEarlierEnd()
-                    : Alteration.NONE;
-        }
-
         /// The fingerprint that the run had before, if that is known.
         Optional<String> fingerprint() {
             return before.flatMap(Recorded::fingerprint);
         }
 
-        /// Whether the run is not the one that this version made before. Then nothing can be said
-        /// of that, and why is printed. A run of another version may well go differently today:
-        /// that is printed as well, and today's run is as good as any.
+        /// Prints how a rerun [compares][RerunComparison] with the stored run.
+        ///
+        /// @return whether it has diverged, so that nothing can be said of the stored run
         boolean isLost(Run rerun, PrintWriter err) {
-            var today = rerun.result();
-            if (fingerprint().filter(text -> !today.fingerprint().equals(text)).isEmpty()) {
-                return false;
-            }
-            var madeBy = before.orElseThrow().madeBy();
-            if (madeBy.isOnlyVersion(Version.text())) {
-                err.println(
-                        "faultline: the rerun diverged: its fingerprint is %s; expected %s"
-                                .formatted(today.fingerprint(), fingerprint().get()));
-                explainDivergence(rerun, err);
+            var comparison = new RerunComparison(before, Optional.empty(), rerun);
+            comparison.print(err);
+            if (comparison.hasDiverged()) {
                 err.println("reproduce: " + command());
-                return true;
             }
-            var then = before.get().answer().map(Kind::name).orElse("unknown");
-            var now = Kind.name(today.verdict().answer());
-            err.println(
-                    "faultline: the run diverges in this version: its verdict is %s, and was %s with faultline %s"
-                            .formatted(now, then.equals(now) ? "also " + now : then, madeBy));
-            explainDivergence(rerun, err);
-            return false;
-        }
-
-        /// Names what native programs have found different on this machine, after a rerun that has
-        /// diverged.
-        void explainDivergence(Run rerun, PrintWriter err) {
-            var today = rerun.remains().machine();
-            if (before.isEmpty() || today.isEmpty()) {
-                return;
-            }
-            try {
-                var stored = MachineManifest.in(before.get().scenario().resolveSibling(""));
-                if (stored.isPresent()) {
-                    stored.get()
-                            .describeChanges(MachineManifest.of(today.get()))
-                            .ifPresent(it -> err.println("faultline: the machine differs: " + it));
-                } else if (!before.get().madeBy().isOnlyVersion(Version.text())) {
-                    err.println(
-                            "faultline: these results have no machine.json; versions that do not"
-                                    + " write it run the seeds of native programs differently");
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            return comparison.hasDiverged();
         }
     }
 
@@ -208,16 +157,14 @@ final class RunSource {
         run.remark().ifPresent(remark -> err.println("faultline: " + remark));
         if (!run.madeBy().isOnlyVersion(Version.text())) {
             err.println(
-                    "faultline: these results come from faultline %s, but this is %s"
-                            .formatted(run.madeBy(), Version.text()));
+                    "faultline: these results come from %s, but this is %s; a seed repeats only within one version"
+                            .formatted(run.madeBy().describe(), Version.text()));
         }
         source.startWith(run.settings());
-        var stored = source.written(run.source(), Map.of());
-        var former = formerDefaults(run, stored.scenario());
-        var settings = new LinkedHashMap<>(run.settings());
-        settings.putAll(former);
-        source.startWith(settings);
-        var parsed = former.isEmpty() ? stored : source.written(run.source(), Map.of());
+        var parsed = source.written(run.source(), Map.of());
+        if (run.madeBy().includeTimedSwarm()) {
+            parsed = withTimedSwarm(run, parsed);
+        }
         var scenario = parsed.scenario().withSeed(run.seed());
         var changes = changes(run, scenario);
         changes.ifPresent(
@@ -230,39 +177,17 @@ final class RunSource {
                 changes.isPresent());
     }
 
-    /// The settings with which a run of an earlier release gets the faults and the length that it
-    /// had.
-    private static Map<String, String> formerDefaults(Recorded run, Scenario scenario) {
-        var settings = new LinkedHashMap<String, String>();
-        if (run.madeBy().includeTimedSwarm()) {
-            settings.putAll(StepSwarm.formerSettings(scenario));
+    /// A search that was begun with timed faults gives them to the seeds that `--resume` adds, too,
+    /// although its stored scenario does not say so.
+    private ParsedScenario withTimedSwarm(Recorded run, ParsedScenario stored) {
+        var timed = StepSwarm.formerSettings(stored.scenario());
+        if (timed.isEmpty()) {
+            return stored;
         }
-        if (!scenario.system().isBlackBox()
-                || run.madeBy().isOnlyVersion(Version.text())
-                || !run.madeBy().precedeUnifiedSwarm()) {
-            return settings;
-        }
-        scenario.swarm()
-                .filter(it -> it.hasDefaultKinds(scenario))
-                .ifPresent(swarm -> {
-                    if (swarm.kinds().isEmpty()) {
-                        settings.put("swarm.kinds", Swarm.formerKinds(scenario).toString());
-                    }
-                    if (run.madeBy().precedeConnectionFaults()) {
-                        settings.put(
-                                "swarm.without",
-                                Stream.concat(
-                                                swarm.without().stream(),
-                                                Swarm.CONNECTION_KINDS.stream())
-                                        .distinct()
-                                        .toList()
-                                        .toString());
-                    }
-                });
-        scenario.clients()
-                .filter(it -> it.settleWithin().isEmpty())
-                .ifPresent(_ -> settings.put("clients.settleWithin", "0s"));
-        return settings;
+        var settings = new LinkedHashMap<>(run.settings());
+        settings.putAll(timed);
+        source.startWith(settings);
+        return source.written(run.source(), Map.of());
     }
 
     private static Optional<String> changes(Recorded run, Scenario scenario) {

@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
                 + " and as a test. SCENARIO may also be the results directory of a run or search,"
                 + " or a result.json.",
             "The exit code is 0 on success, 2 if the run held, and 5 if it diverges"
-                    + " from the recorded run."
+                    + " from a run that this version recorded."
         },
         mixinStandardHelpOptions = true)
 final class ShrinkCommand implements Callable<Integer> {

@@ -23,28 +23,20 @@ final class VersionGuard {
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
-    /// Checks the versions of a directory's runs before more runs are added. Accepts runs from a
-    /// release with a warning, unless they ran programs: the simulated host has changed since, and
-    /// early releases did not record the build that they ran.
-    void checkStoredVersions(Path folder, VersionStamp there, boolean hasPrograms) {
+    /// Checks the versions of a directory's runs before more runs are added. A seed repeats only
+    /// within one version, so the user must agree once to mix them.
+    void checkStoredVersions(Path folder, VersionStamp there) {
         if (there.isOnlyVersion(Version.text())) {
             return;
         }
         var said =
                 "the runs in %s come from %s, but this is faultline %s"
-                        .formatted(
-                                folder,
-                                there.versions().isEmpty()
-                                        ? "an earlier version"
-                                        : "faultline " + there,
-                                Version.text());
-        if (!areMixed
-                && there.isDifferentBuild(Version.text())
-                && (hasPrograms || !there.areAllReleases())) {
+                        .formatted(folder, there.describe(), Version.text());
+        if (!areMixed && !there.versions().contains(Version.text())) {
             throw new UsageException(
                     said
-                            + ", whose model may differ; start again with --out, or combine them"
-                            + " with --mix-versions");
+                            + ", in which a seed may run differently; start again with --out, or"
+                            + " combine them with --mix-versions");
         }
         spec.commandLine()
                 .getErr()

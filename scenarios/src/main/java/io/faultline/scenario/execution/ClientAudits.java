@@ -6,7 +6,6 @@ import io.faultline.model.fault.Audit;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.ClientPrograms;
 import io.faultline.report.invariant.history.HistoryCheck;
-import io.faultline.scenario.Alteration;
 import io.faultline.scenario.NeededEvents;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.DeclaredClient;
@@ -28,7 +27,7 @@ final class ClientAudits {
     private final ClientPrograms programs;
     private int requests;
 
-    ClientAudits(Scenario scenario, ClientPrograms programs, Alteration alteration) {
+    ClientAudits(Scenario scenario, ClientPrograms programs) {
         this.programs = programs;
         if (new NeededEvents(scenario).hasEpisodes()) {
             if (checksAny(
@@ -42,7 +41,7 @@ final class ClientAudits {
             if (checksAny(scenario, HistoryCheck.EXACTLY_ONCE, HistoryCheck.AT_MOST_ONCE)) {
                 forbidden.add(SetAudit.Damage.DUPLICATE);
             }
-            if (checksAny(scenario, HistoryCheck.CONVERGENCE) && !alteration.keepsEarlierEnd()) {
+            if (checksAny(scenario, HistoryCheck.CONVERGENCE)) {
                 forbidden.add(SetAudit.Damage.DIVERGENCE);
             }
         }

@@ -17,7 +17,6 @@ import io.faultline.model.runtime.template.TemplateStatus;
 import io.faultline.report.diagnosis.Metastable;
 import io.faultline.report.metric.ProgramMetrics;
 import io.faultline.scenario.ActualPhases;
-import io.faultline.scenario.Alteration;
 import io.faultline.scenario.ComparedEffects;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.NeededEvents;
@@ -51,7 +50,6 @@ final class PhaseDriver {
     private final ClientPrograms programs;
     private final ClientAudits audits;
     private final Scenario planned;
-    private final Alteration alteration;
 
     /// With the warm-up and the chaos phase so far.
     private Scenario scenario;
@@ -74,8 +72,7 @@ final class PhaseDriver {
     /// When the next phase may begin; empty if none will.
     private Optional<SimTime> nextPhaseAt = Optional.empty();
 
-    PhaseDriver(Scenario scenario, Simulation simulation, Alteration alteration) {
-        this.alteration = alteration;
+    PhaseDriver(Scenario scenario, Simulation simulation) {
         planned = scenario;
         leastWarmup = scenario.phases().warmup();
         this.scenario = scenario;
@@ -89,7 +86,7 @@ final class PhaseDriver {
                                         SimTime.of(it.longestWarmup(scenario.phases().warmup())),
                                         it.readyWithin().dividedBy(2)))
                         .orElseGet(ClientPrograms::none);
-        audits = new ClientAudits(scenario, programs, alteration);
+        audits = new ClientAudits(scenario, programs);
     }
 
     /// The processes of the clients.
@@ -137,9 +134,6 @@ final class PhaseDriver {
     }
 
     private WatchPolicy watchPolicy(Clients clients, DeclaredClient client) {
-        if (alteration.keepsEarlierEnd()) {
-            return WatchPolicy.NEVER;
-        }
         if (scenario.thresholds().keySet().stream()
                 .anyMatch(it -> Judge.part(it).metric() == ProgramMetrics.VISIBILITY_LATENCY)) {
             return WatchPolicy.CLOSELY;
@@ -174,7 +168,7 @@ final class PhaseDriver {
         world = built;
         effects = EffectPhases.of(scenario, simulation, world, programs);
         programs.observeCalls(world);
-        extension = new RunExtension(scenario, world, alteration, this::recordState);
+        extension = new RunExtension(scenario, world, this::recordState);
         templates = TemplatePhases.of(scenario, simulation, world);
         if (awaitsReadiness()) {
             nextPhaseAt = Optional.of(scenario.phases().start());

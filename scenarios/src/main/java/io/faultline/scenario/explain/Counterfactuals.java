@@ -392,7 +392,7 @@ final class Counterfactuals {
                 prevented.add(new Prevention(failure(id).partition(), time, time.plus(window)));
             }
         }
-        return new Alteration(faults, actions, prevented, Optional.empty(), habits, false);
+        return new Alteration(faults, actions, prevented, Optional.empty(), habits);
     }
 
     /// Whether a node does not happen in the run without others.

@@ -1,7 +1,6 @@
 package io.faultline.scenario.store;
 
 import io.faultline.report.text.Quantity;
-import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
 /// @param scenario the file with the scenario
 /// @param seed its seed
 /// @param fingerprint the fingerprint of its trace, if that was written down
-/// @param answer its verdict, if that was written down
+/// @param failure its verdict and the checks that decided it, if that was written down
 /// @param known the seeds of the runs that were written down
 /// @param madeBy the version that wrote them down
 /// @param settings how the run differed from the scenario, if a guided search planned it
@@ -35,7 +34,7 @@ public record Recorded(
         Path scenario,
         long seed,
         Optional<String> fingerprint,
-        Optional<Answer> answer,
+        Optional<RunFailure> failure,
         Seeds known,
         VersionStamp madeBy,
         Map<String, String> settings) {
@@ -94,7 +93,7 @@ public record Recorded(
                             scenario,
                             settings.isEmpty() ? wanted : Long.parseLong(settings.get("seed")),
                             run.map(RunRecord::fingerprint),
-                            run.map(RunRecord::answer),
+                            run.map(RunFailure::of),
                             known,
                             new CampaignDirectory(folder, CampaignDirectory.Kind.SEARCH)
                                     .versionStamp(),
@@ -110,16 +109,15 @@ public record Recorded(
             var fields = Fields.read(Files.readString(result));
             long recorded = fields.number("seed");
             boolean isMeant = seed.orElse(recorded) == recorded;
-            var answer = StoredRuns.parseAnswer(fields.text("verdict"));
             return new Recorded(
                     scenario,
                     seed.orElse(recorded),
                     Optional.of(fields.text("fingerprint")).filter(_ -> isMeant),
-                    Optional.of(answer).filter(_ -> isMeant),
+                    Optional.of(RunFailure.of(fields)).filter(_ -> isMeant),
                     Seeds.of(List.of(recorded)),
                     VersionStamp.parse(fields.text("version")),
                     Map.of());
-        } catch (IllegalArgumentException | CharacterCodingException e) {
+        } catch (IllegalArgumentException | ClassCastException | CharacterCodingException e) {
             throw new DamagedResults(result, "not a valid run result");
         }
     }

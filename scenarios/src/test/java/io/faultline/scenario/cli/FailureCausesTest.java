@@ -2,18 +2,12 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.scenario.Sketch;
-import io.faultline.scenario.Source;
-import io.faultline.scenario.Swarm;
 import io.faultline.scenario.campaign.Fields;
-import io.faultline.scenario.campaign.VersionStamp;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -252,35 +246,6 @@ class FailureCausesTest {
                 .first()
                 .asString()
                 .contains("base", "ERROR cannot recover");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"53b80d33de2c, true", "5b83a76cb466, false"})
-    @Tag("slow")
-    @Tag("programs")
-    void aSeedOfASearchStoredByAReleasedVersionKeepsItsFaults(
-            String release, boolean precedesConnectionFaults) throws IOException {
-        var file = folder.resolve("project/store.yaml");
-        var former = Swarm.formerKinds(Sketch.of(Source.of(file)).scenario());
-        var without = precedesConnectionFaults ? Swarm.CONNECTION_KINDS : List.of();
-        search(
-                file,
-                release,
-                "--set=programs.store.replicas=2",
-                "--set=swarm={ faults: 30, kinds: %s, without: %s }".formatted(former, without));
-        var plan = folder.resolve(release).resolve("scenario.resolved.yaml");
-        var stored =
-                Files.readString(plan)
-                        .replaceFirst(
-                                "(?s)kinds:.*?\\n( *)without:(?: \\[]|[^]]*dns-delay]?)",
-                                "kinds: []\n$1without: []");
-        Files.writeString(plan, VersionStamp.parse("0.1.0-SNAPSHOT+" + release).applyTo(stored));
-
-        assertThat(stored).doesNotContain("dns-delay", "wipe");
-        for (int seed = 1; seed <= 3; seed++) {
-            assertThat(Cli.run("replay", pathOf(release), "--seed=" + seed).out())
-                    .contains("as recorded");
-        }
     }
 
     @Test

@@ -95,14 +95,16 @@ class VersionGuardTest {
         assertThat(run(line + "5 --resume DIR/old").code()).isLessThan(64);
     }
 
-    /// The first releases do not say of which commit they are, and their campaigns went on.
-    @Test
-    void resultsOfAVersionWithoutACommitAreResumedWithAWarning() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"0.1.0-SNAPSHOT", "0.1.0-SNAPSHOT+c731e0f92070"})
+    void resultsOfAReleaseAreResumedOnlyOnRequest(String release) throws IOException {
         run("search DIR/crash.yaml --seeds 1..2 --out DIR/old");
-        fakePlanVersion("old/scenario.resolved.yaml", "0.1.0-SNAPSHOT");
-        var more = run("search DIR/crash.yaml --seeds 1..4 --resume DIR/old");
+        fakePlanVersion("old/scenario.resolved.yaml", release);
+        var resume = "search DIR/crash.yaml --seeds 1..4 --resume DIR/old";
+        assertThat(run(resume).code()).isEqualTo(64);
+        var more = run(resume + " --mix-versions");
         assertThat(more.code()).isEqualTo(1);
-        assertThat(more.err()).contains("come from faultline 0.1.0-SNAPSHOT, but this is");
+        assertThat(more.err()).contains("come from faultline " + release + ", but this is");
     }
 
     @Test
@@ -119,27 +121,79 @@ class VersionGuardTest {
                 .contains("\"version\": \"development, 1+aaaaaaaaaaaa\"");
     }
 
-    /// A run that this version made has to go as it did; one of another version is explained as it
-    /// runs today.
-    @Test
-    @Tag("extended")
-    void explainRerunsAnOldRunInTheCurrentVersionAndReportsTheDivergence() throws IOException {
+    /// Stores a run with a fingerprint that no rerun has.
+    private Path storeDifferentRun(String version) throws IOException {
         run("run DIR/crash.yaml --out DIR/run");
         var result = folder.resolve("run/result.json");
-        Files.writeString(
+        return Files.writeString(
                 result,
                 Files.readString(result)
-                        .replaceFirst("(\"fingerprint\": \")[0-9a-f]{4}", "$10000")
-                        .replace("\"development\"", "\"0.1.0-SNAPSHOT\"")
-                        .replaceFirst("\"verdict\": \"violated\"", "\"verdict\": \"held\""));
-        var explain = run("explain DIR/run --no-return --out DIR/explained");
-        assertThat(explain.code()).isZero();
-        assertThat(explain.out()).startsWith("crash, seed 1: never partition-failed");
-        assertThat(explain.err())
-                .contains("come from faultline 0.1.0-SNAPSHOT, but this is development")
+                        .replaceFirst("(\"fingerprint\": \")[0-9a-f]{12}", "$1abcdefabcdef")
+                        .replace("\"development\"", "\"" + version + "\""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "replay DIR/run, 1",
+        "explain DIR/run --no-return --out DIR/explained, 0",
+        "shrink DIR/run --out DIR/shrunk, 0"
+    })
+    @Tag("extended")
+    void onlyARunOfThisVersionMustRepeat(String command, int exitCode) throws IOException {
+        storeDifferentRun("1+aaa");
+        var other = run(command);
+        assertThat(other.code()).isEqualTo(exitCode);
+        assertThat(other.err())
+                .contains("come from faultline 1+aaa, but this is development")
                 .contains(
-                        "diverges in this version: its verdict is violated, and was held with"
-                                + " faultline 0.1.0");
+                        "the same failure recurs in this version: violated (never partition-failed")
+                .doesNotContain("diverge");
+        assertThat(other.out()).doesNotContain("as recorded", "diverged, fingerprint");
+
+        storeDifferentRun("development");
+        var same = run(command);
+        assertThat(same.code()).isEqualTo(5);
+        assertThat(same.err()).contains("the rerun diverged").doesNotContain("recur");
+    }
+
+    @Test
+    void aViolationOfAnotherCheckIsNotTheSameFailure() throws IOException {
+        var result = storeDifferentRun("1+aaa");
+        Files.writeString(
+                result,
+                Files.readString(result).replace("never partition-failed", "never quorum-lost"));
+
+        var replay = run("replay DIR/run --json");
+
+        assertThat(replay.code()).isEqualTo(1);
+        assertThat(replay.err())
+                .contains("does not recur", "was violated (never quorum-lost")
+                .contains("is now violated (never partition-failed");
+        var json = Fields.read(replay.out());
+        assertThat(json.text("otherVersion")).isEqualTo("1+aaa");
+        assertThat(json.flag("same")).isFalse();
+        assertThat(json.flag("sameFailure")).isFalse();
+    }
+
+    @Test
+    void aSeedOfAnotherVersionsSearchIsComparedByItsFailure() throws IOException {
+        run("search DIR/crash.yaml --seeds 1..2 --out DIR/old");
+        fakePlanVersion("old/scenario.resolved.yaml", "1+aaa");
+
+        assertThat(Fields.read(run("replay DIR/old --seed 2 --json").out()).flag("sameFailure"))
+                .isTrue();
+
+        var plan = folder.resolve("old/scenario.resolved.yaml");
+        Files.writeString(plan, Files.readString(plan).replace("partition-failed", "quorum-lost"));
+        assertThat(run("replay DIR/old --seed 2").err())
+                .contains("does not recur", "was violated (never partition-failed)");
+    }
+
+    @Test
+    void aFingerprintOnTheCommandLineMustMatchInAnyVersion() throws IOException {
+        storeDifferentRun("1+aaa");
+
+        assertThat(run("replay DIR/run --fingerprint abcdefabcdef").code()).isEqualTo(5);
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.faultline.scenario.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.scenario.Alteration;
 import io.faultline.scenario.InlineRuns;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
@@ -349,18 +348,6 @@ class DeferredWorkTest {
 
         assertThat(run.result().verdict().exitCode()).as(run::summary).isIn(2, 3);
         assertThat(run.summary()).contains("the backlog of users keeps growing");
-    }
-
-    @Test
-    void aRunOfAnEarlierReleaseIsRepeatedWithoutListsDuringTheLoad() {
-        var scenario = scenario(Worker.STEADY, OPEN_LOOP, NO_LOSS);
-        var options = new Run.Options("", "");
-
-        var earlier = Run.of(scenario, options.altered(Alteration.keepingEarlierEnd()));
-        var current = Run.of(scenario, options);
-
-        assertThat(earlier.result().clientHistory().requests().listings()).isEmpty();
-        assertThat(current.result().clientHistory().requests().listings()).isNotEmpty();
     }
 
     @Test

@@ -53,14 +53,23 @@ class StoredTimedSwarmTest {
     }
 
     @Test
-    void aStoredSeedReplaysAsRecorded() {
-        assertThat(run("replay", directory.resolve("search"), "--seed=2")).contains("as recorded");
+    void aStoredSeedIsRerunAsOneOfAnotherVersion() {
+        assertThat(run("replay", directory.resolve("search"), "--seed=2"))
+                .contains("come from faultline 0.1.0-SNAPSHOT+c731e0f92070")
+                .contains("the result was held, and is now held")
+                .doesNotContain("diverge");
     }
 
     @Test
     void aResumedSearchGivesItsNewSeedsTimedFaults() {
         var stored = directory.resolve("search");
-        run("search", directory.resolve("echo.yaml"), "--seeds=1..3", "--resume", stored);
+        run(
+                "search",
+                directory.resolve("echo.yaml"),
+                "--seeds=1..3",
+                "--resume",
+                stored,
+                "--mix-versions");
 
         var scenario = Sketch.of(Source.of(directory.resolve("echo.yaml")));
         assertThat(run("replay", stored, "--seed=3"))

@@ -3,10 +3,8 @@ package io.faultline.scenario.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.report.Result;
-import io.faultline.scenario.Alteration;
 import io.faultline.scenario.InlineRuns;
 import io.faultline.scenario.RelapsingServer;
-import io.faultline.scenario.Run;
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -294,19 +292,6 @@ expect: { progress: 30s }
                             SERVER, defect);
 
             assertThat(exitCode(result)).isEqualTo(exitCode);
-        }
-
-        @Test
-        void aRunOfAnEarlierReleaseKeepsItsPlannedLoad() {
-            var scenario = InlineRuns.scenario(WEB, SERVER, "none", LATE_KILL);
-
-            var options = new Run.Options("replay", "test");
-
-            var earlier = Run.of(scenario, options.altered(Alteration.keepingEarlierEnd()));
-            var current = Run.of(scenario, options);
-
-            assertThat(earlier.result().clientHistory().calls())
-                    .hasSizeLessThan(current.result().clientHistory().calls().size() - 10);
         }
 
         @ParameterizedTest
