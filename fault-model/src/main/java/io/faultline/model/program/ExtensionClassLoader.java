@@ -3,6 +3,8 @@ package io.faultline.model.program;
 import io.faultline.model.runtime.ProgramLoader;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.security.CodeSource;
@@ -30,12 +32,19 @@ public class ExtensionClassLoader extends URLClassLoader {
         if (place == null) {
             throw new ClassNotFoundException(name);
         }
-        try (var in = place.openStream()) {
+        try (var in = openUncached(place)) {
             var bytes = instrument(in.readAllBytes());
             var source = new CodeSource(place, (Certificate[]) null);
             return defineClass(name, bytes, 0, bytes.length, source);
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);
         }
+    }
+
+    /// The JDK would keep reading the first version that it saw of a jar that has been rebuilt.
+    private static InputStream openUncached(URL place) throws IOException {
+        var connection = place.openConnection();
+        connection.setUseCaches(false);
+        return connection.getInputStream();
     }
 }

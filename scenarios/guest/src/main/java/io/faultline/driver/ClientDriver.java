@@ -163,7 +163,7 @@ public final class ClientDriver {
 
     private void watchDeferredWrites() {
         var policy = watchPolicy();
-        if (!(workload instanceof SetMix set) || policy == WatchPolicy.NEVER) {
+        if (!(workload instanceof SetMix set)) {
             return;
         }
         if (policy.beginsAtOnce() || isRestart && DeferralMark.exists()) {

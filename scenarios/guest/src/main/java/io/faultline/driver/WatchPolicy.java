@@ -4,8 +4,6 @@ import java.time.Duration;
 
 /// When a client [lists its writes during the load][VisibilityWatch].
 public enum WatchPolicy {
-    NEVER,
-
     /// A service whose writes are visible at once gets no further requests.
     IF_DEFERRED,
 

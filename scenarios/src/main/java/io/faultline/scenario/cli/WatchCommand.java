@@ -1,6 +1,9 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.scenario.Catalogue;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.watch.WatchSession;
 import io.faultline.scenario.watch.WatchedScenario;
 
@@ -19,20 +22,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// Implements `faultline watch`, which reruns a scenario whenever its file is saved and serves the
-/// latest HTML report to the browser from a local port.
+/// Implements `faultline watch`, which reruns or searches a scenario whenever its file is saved and
+/// serves the latest HTML report to the browser from a local port.
 @Command(
         name = "watch",
         description = {
             "Reruns a scenario whenever it is saved, and shows the report in the browser, or the"
                     + " file's errors with their line numbers.",
-            "Files that the scenario refers to are also watched. Only browsers on the local machine"
-                    + " can open the report. Press Ctrl-C to stop."
+            "With --seeds, it searches them at each save, those that failed before first, and shows"
+                    + " the first failure.",
+            "Files that the scenario refers to, and the classes of --class-path, are also watched."
+                + " Only browsers on the local machine can open the report. Press Ctrl-C to stop."
         },
         mixinStandardHelpOptions = true)
 final class WatchCommand implements Callable<Integer> {
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    /// The bounds of the pause between two polls.
+    private static final long MIN_PAUSE_MILLIS = 50;
+
+    private static final long MAX_PAUSE_MILLIS = 500;
+
+    /// The pause is so many times as long as a poll, which may visit thousands of classes.
+    private static final int PAUSE_PER_POLL = 10;
 
     /// The time allowed for cleanup after Ctrl-C.
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
@@ -42,6 +53,19 @@ final class WatchCommand implements Callable<Integer> {
     private final Browser browser;
 
     @Mixin private ScenarioSource source;
+    @Mixin private Jobs jobs;
+
+    @Option(
+            names = "--seeds",
+            paramLabel = "SEEDS",
+            description =
+                    "Searches these seeds, such as 1..1000 or 7,9, until one fails. Default: a"
+                            + " single run.",
+            converter = OptionConverters.SeedSet.class)
+    private Seeds seeds;
+
+    @Option(names = "--no-browser", description = "Does not open the live page.")
+    private boolean noBrowser;
 
     @Option(
             names = "--seed",
@@ -74,18 +98,29 @@ final class WatchCommand implements Callable<Integer> {
         if (port < 0 || port > MAX_PORT) {
             throw new UsageException("--port must be between 0 and " + MAX_PORT + "; got " + port);
         }
+        if (seed != null && seeds != null) {
+            throw new UsageException(
+                    "--seed and --seeds cannot be combined; use --seed for one run, or --seeds for"
+                            + " a search");
+        }
+        if (jobs.isLimited() && seeds == null) {
+            throw new UsageException("--jobs requires --seeds");
+        }
         try (var _ = new GracefulShutdown(SHUTDOWN_TIMEOUT, Thread.currentThread()::interrupt);
                 var watching =
                         new WatchSession(
                                 watchedScenario(), port, Version.text(), this::printLine)) {
-            if (!browser.open(watching.pageUrl().toString())) {
+            if (!noBrowser && !browser.open(watching.pageUrl().toString())) {
                 spec.commandLine()
                         .getErr()
                         .println("faultline: cannot start a browser; open the address manually");
             }
             while (true) {
+                long start = System.nanoTime();
                 watching.poll();
-                Thread.sleep(POLL_INTERVAL);
+                var pause =
+                        Duration.ofNanos(System.nanoTime() - start).multipliedBy(PAUSE_PER_POLL);
+                Thread.sleep(Math.clamp(pause.toMillis(), MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
             }
         } catch (InterruptedException _) {
             return Exit.OK;
@@ -104,7 +139,7 @@ final class WatchCommand implements Callable<Integer> {
 
     /// Requires the file to exist at the start; later it may disappear temporarily.
     private WatchedScenario watchedScenario() {
-        source.source();
+        source.found();
         if (Catalogue.load().names().contains(source.name())) {
             throw new UsageException(
                     "%s is bundled with Faultline and cannot be edited; save a copy first:"
@@ -117,9 +152,22 @@ final class WatchCommand implements Callable<Integer> {
         }
         return new WatchedScenario(
                 file,
-                source::source,
+                this::readScenario,
                 text -> source.written(text, Map.of()),
                 Optional.ofNullable(seed),
-                scenario -> "./faultline run " + source.arguments() + " --seed " + scenario.seed());
+                Optional.ofNullable(seeds)
+                        .map(it -> new WatchedScenario.SeedRange(it, jobs.threads())),
+                "./faultline run " + source.arguments());
+    }
+
+    /// A build may remove the class path for a while.
+    private Source readScenario() {
+        try {
+            return source.found();
+        } catch (UsageException e) {
+            var missing = ScenarioException.missing(source.name(), e.getMessage());
+            missing.initCause(e);
+            throw missing;
+        }
     }
 }

@@ -11,13 +11,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /// The source files that a scenario's entities name. They are compiled together, so that they see
 /// the same classes.
 public final class EntitySources {
-    /// By parent loader and directory of classes.
-    private static final BoundedCache<List<?>, ClassLoader> LOADERS = new BoundedCache<>();
+    /// By directory of classes.
+    private static final BoundedCache<Path, ClassLoader> LOADERS = new BoundedCache<>();
 
     private final Map<SourceFile, SourceFile.Compiled> compiled = new LinkedHashMap<>();
     private final List<Path> classPath;
@@ -37,6 +38,16 @@ public final class EntitySources {
         for (var file : files) {
             var source = new SourceFile(file, this.classPath);
             compiled.put(source, source.compileEntities(files));
+        }
+    }
+
+    /// Compiles the files again without storing the result, so that the compiler gets faster.
+    ///
+    /// @param goesOn is asked before each compilation
+    public void warmUpCompiler(BooleanSupplier goesOn) {
+        var files = compiled.keySet().stream().map(SourceFile::file).toList();
+        if (!files.isEmpty()) {
+            new SourceFile(files.getFirst(), classPath).warmUpForEntities(files, goesOn);
         }
     }
 
@@ -65,9 +76,7 @@ public final class EntitySources {
         return Own.load(
                 className(type),
                 classesDirectory()
-                        .map(it ->
-                                LOADERS.get(
-                                        List.of(parent, it), () -> new SourceLoader(it, parent)))
+                        .map(it -> LOADERS.get(it, () -> new SourceLoader(it, parent)))
                         .orElse(parent));
     }
 

@@ -1,13 +1,16 @@
 package io.faultline.scenario.watch;
 
 import java.io.IOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /// Detects that a watched file has been saved, by polling its size, modification time and inode. A
 /// change counts only once it is stable over several polls, because an editor may briefly leave the
@@ -18,15 +21,17 @@ final class FileSavePoller {
     /// The number of consecutive identical polls after which a change counts as a save.
     private static final int STABLE_POLLS = 2;
 
-    /// The same number if a file is missing or empty, which is rarely intended.
+    /// The same number if a file has become missing or empty, which is rarely intended.
     private static final int STABLE_POLLS_IF_EMPTY = 10;
 
     private final Path file;
     private Map<Path, Stamp> baselineStamps;
     private Map<Path, Stamp> lastPolledStamps = Map.of();
     private int stablePollCount;
+    private long lastPollNanos = System.nanoTime();
+    private long saveNanos = lastPollNanos;
 
-    /// The file attributes that a save changes.
+    /// The file attributes that a save changes. Those of a directory cover its class files.
     ///
     /// @param size -1 if the file does not exist
     /// @param fileKey the file key (inode), if the file system has one
@@ -35,6 +40,9 @@ final class FileSavePoller {
         static Stamp of(Path file) {
             try {
                 var found = Files.readAttributes(file, BasicFileAttributes.class);
+                if (found.isDirectory()) {
+                    return ofClassesIn(file);
+                }
                 return new Stamp(
                         found.size(),
                         found.lastModifiedTime(),
@@ -43,6 +51,27 @@ final class FileSavePoller {
             } catch (IOException _) {
                 return new Stamp(-1, FileTime.fromMillis(0), "", false);
             }
+        }
+
+        private static Stamp ofClassesIn(Path directory) throws IOException {
+            var classes = new TreeMap<Path, Stamp>();
+            Files.walkFileTree(
+                    directory.toRealPath(),
+                    new SimpleFileVisitor<>() {
+                        @Override
+                        public FileVisitResult visitFile(Path file, BasicFileAttributes found) {
+                            if (file.toString().endsWith(".class")) {
+                                classes.put(file, of(file));
+                            }
+                            return FileVisitResult.CONTINUE;
+                        }
+
+                        @Override
+                        public FileVisitResult visitFileFailed(Path file, IOException e) {
+                            return FileVisitResult.CONTINUE; // A build is replacing it.
+                        }
+                    });
+            return new Stamp(classes.size(), FileTime.fromMillis(0), classes.toString(), true);
         }
     }
 
@@ -71,10 +100,17 @@ final class FileSavePoller {
         baselineStamps = stamps;
     }
 
+    /// The [System#nanoTime] of the last poll before the latest save.
+    synchronized long saveNanos() {
+        return saveNanos;
+    }
+
     /// Polls the files once.
     ///
     /// @return whether a file was saved or deleted since this method last returned true
     synchronized boolean poll() {
+        long previousPollNanos = lastPollNanos;
+        lastPollNanos = System.nanoTime();
         var now = readStamps(baselineStamps.keySet());
         if (now.equals(baselineStamps)) {
             stablePollCount = 0;
@@ -82,7 +118,13 @@ final class FileSavePoller {
         }
         stablePollCount = now.equals(lastPolledStamps) ? stablePollCount + 1 : 1;
         lastPolledStamps = now;
-        boolean isWhole = now.values().stream().allMatch(stamp -> stamp.size() > 0);
+        if (stablePollCount == 1) {
+            saveNanos = previousPollNanos;
+        }
+        boolean isWhole =
+                now.entrySet().stream()
+                        .filter(it -> !it.getValue().equals(baselineStamps.get(it.getKey())))
+                        .allMatch(it -> it.getValue().size() > 0);
         if (stablePollCount < (isWhole ? STABLE_POLLS : STABLE_POLLS_IF_EMPTY)) {
             return false;
         }

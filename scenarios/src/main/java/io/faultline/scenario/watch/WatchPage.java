@@ -2,7 +2,6 @@ package io.faultline.scenario.watch;
 
 import io.faultline.report.html.Html;
 import io.faultline.report.json.JsonObject;
-import io.faultline.scenario.format.Problem;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,17 +24,17 @@ record WatchPage(WatchStatus status) {
         html.appendRaw("\n<p id=\"details\">");
         html.appendText(status.details());
         html.appendRaw("</p>\n<div id=\"problems\">");
-        html.appendRaw(renderProblems(status.problems()));
+        html.appendRaw(renderNotes(status.notes()));
         html.appendRaw("</div>\n</header>\n<iframe id=\"run\" title=\"The last run\" src=\"run\"");
         html.appendRaw(status.reportCount() == 0 ? " hidden" : "");
         html.appendRaw("></iframe>\n");
     }
 
-    /// Renders each problem with its position, its source line and a marker under the column.
-    private static String renderProblems(List<Problem> problems) {
+    /// Renders each note with its first line in bold.
+    private static String renderNotes(List<String> notes) {
         var html = Html.fragment();
-        for (var problem : problems) {
-            var lines = problem.withExcerpt().split("\n", 2);
+        for (var note : notes) {
+            var lines = note.split("\n", 2);
             html.appendRaw("<pre>");
             html.appendElement("b", lines[0]);
             if (lines.length > 1) {
@@ -54,7 +53,7 @@ record WatchPage(WatchStatus status) {
                 .with("tone", status.tone())
                 .with("headline", status.headline())
                 .with("details", status.details())
-                .with("problems", renderProblems(status.problems()))
+                .with("problems", renderNotes(status.notes()))
                 .toCompactJson()
                 .getBytes(StandardCharsets.UTF_8);
     }

@@ -1,35 +1,26 @@
 package io.faultline.scenario.watch;
 
-import io.faultline.kernel.Progress;
-import io.faultline.model.Kind;
-import io.faultline.report.HtmlReport;
-import io.faultline.report.text.Quantity;
 import io.faultline.scenario.ParsedScenario;
-import io.faultline.scenario.Run;
-import io.faultline.scenario.Scenario;
-import io.faultline.scenario.ScenarioException;
-import io.faultline.scenario.Source;
-import io.faultline.scenario.execution.SimulationRunner;
-import io.faultline.scenario.format.Problem;
-import io.faultline.scenario.worker.SimulationHandle;
+import io.faultline.scenario.program.ClassPath;
+import io.faultline.scenario.program.OwnCode;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
-/// Executes the runs of watch mode. Each time the scenario is saved, cancels the run in progress
-/// and starts a new one on a background thread. Publishes a [WatchStatus] that the browser
+/// Starts a [Round] on a background thread at each save, and cancels the one in progress. Publishes
+/// what the newest round has to say: as messages, and as a [WatchStatus] that the browser
 /// long-polls.
 final class WatchRunner implements AutoCloseable {
 
-    /// How long to wait for a cancelled run to end. User code may never stop; the next run then
-    /// starts alongside it.
+    static final String NEUTRAL_TONE = "neutral";
+
+    /// How long to wait for a cancelled round to end. User code may never stop.
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(3);
 
     /// The long-poll timeouts: when idle, and while a run reports progress.
@@ -37,64 +28,67 @@ final class WatchRunner implements AutoCloseable {
 
     private static final Duration RUNNING_POLL_TIMEOUT = Duration.ofMillis(500);
 
-    private static final String NEUTRAL_TONE = "neutral";
-    private static final int PERCENT = 100;
-
     private final WatchedScenario watchedScenario;
     private final FileSavePoller savePoller;
-    private final Path folder;
     private final String faultlineVersion;
     private final Consumer<String> messageListener;
+    private final FailingSeeds failingSeeds = new FailingSeeds();
+
+    /// A build cannot be cancelled, so the next one waits for it.
+    private final Object buildLock = new Object();
 
     private WatchStatus status =
             new WatchStatus(0, 0, NEUTRAL_TONE, "Nothing has run yet", "", List.of());
+    private Optional<String> report = Optional.empty();
+    private Optional<Round> newestRound = Optional.empty();
     private Thread newestThread = Thread.ofPlatform().unstarted(() -> {});
-    private Optional<Attempt> activeAttempt = Optional.empty();
+    private Optional<Activity> activity = Optional.empty();
+    private boolean showsProgress;
 
-    /// @param folder the directory for the report of the latest run
     /// @param faultlineVersion the Faultline version
-    /// @param messageListener receives a line about each run
+    /// @param messageListener receives a message about each result
     WatchRunner(
             WatchedScenario watchedScenario,
             FileSavePoller savePoller,
-            Path folder,
             String faultlineVersion,
             Consumer<String> messageListener) {
         this.watchedScenario = watchedScenario;
         this.savePoller = savePoller;
-        this.folder = folder;
         this.faultlineVersion = faultlineVersion;
         this.messageListener = messageListener;
     }
 
-    /// Starts a run of the saved scenario, cancelling the run in progress.
-    synchronized void startRun() {
-        cancelRun();
-        var before = newestThread;
+    /// Starts a round for the saved scenario, cancelling the one in progress.
+    synchronized void startRun(Stopwatch stopwatch) {
+        cancel();
+        var round = new Round(this, watchedScenario, stopwatch);
+        var before = new AtomicReference<>(newestThread);
+        newestRound = Optional.of(round);
         newestThread =
                 Thread.ofPlatform()
                         .daemon()
                         .name("run")
-                        .unstarted(() -> {
-                            joinWithTimeout(before);
-                            run();
+                        .start(() -> {
+                            round.run();
+                            // A thread that kept the one before it would keep all their classes.
+                            joinWithTimeout(before.getAndSet(null));
                         });
-        newestThread.start();
     }
 
-    private synchronized void cancelRun() {
-        activeAttempt.ifPresent(Attempt::interrupt);
-        activeAttempt = Optional.empty();
+    private synchronized void cancel() {
+        newestRound = Optional.empty();
+        activity.ifPresent(Activity::cancel);
+        activity = Optional.empty();
+        showsProgress = false;
     }
 
-    /// Cancels the run in progress.
+    /// Cancels the round in progress.
     @Override
     public void close() {
         Thread last;
         synchronized (this) {
-            cancelRun();
+            cancel();
             last = newestThread;
-            newestThread = Thread.currentThread(); // so that no run thread is the newest
         }
         joinWithTimeout(last);
     }
@@ -109,131 +103,92 @@ final class WatchRunner implements AutoCloseable {
         }
     }
 
-    private synchronized boolean isOnNewestThread() {
-        return Thread.currentThread() == newestThread;
+    String version() {
+        return faultlineVersion;
     }
 
-    /// Updates the status, or throws [CancellationException] if a newer run has started.
-    private void updateStatus(Step step) {
-        synchronized (this) {
-            if (!isOnNewestThread()) {
-                throw new CancellationException();
+    FailingSeeds failingSeeds() {
+        return failingSeeds;
+    }
+
+    synchronized boolean isNewest(Round round) {
+        return newestRound.equals(Optional.of(round));
+    }
+
+    /// @throws CancellationException if a newer round has begun
+    void requireNewest(Round round) {
+        if (!isNewest(round)) {
+            throw new CancellationException();
+        }
+    }
+
+    /// Reads and builds the scenario. Its files are watched from before they are read.
+    ParsedScenario build(Round round) {
+        synchronized (buildLock) {
+            requireNewest(round);
+            var source = watchedScenario.sourceReader().get();
+            WatchedScenario.referencedFiles(source).ifPresent(savePoller::watchAdditionalFiles);
+            savePoller.watchFurtherFiles(
+                    new ClassPath(OwnCode.places().stream().map(Path::of).toList())
+                            .entriesIncludingManifestPaths());
+            try {
+                return watchedScenario.parser().apply(source);
+            } finally {
+                // Only the compiler knows which source files the named ones use.
+                WatchedScenario.referencedFiles(source).ifPresent(savePoller::watchFurtherFiles);
             }
-            status = step.after(status);
+        }
+    }
+
+    /// The page shows the progress of this activity, and a save cancels it.
+    ///
+    /// @throws CancellationException if a newer round has begun
+    synchronized void begin(Round round, Activity begun) {
+        beginQuietly(round, begun);
+        showsProgress = true;
+    }
+
+    /// Like [#begin], but the page keeps its status.
+    synchronized void beginQuietly(Round round, Activity begun) {
+        requireNewest(round);
+        activity = Optional.of(begun);
+    }
+
+    /// The activity has its result.
+    synchronized void end(Round round) {
+        if (isNewest(round)) {
+            showsProgress = false;
+        }
+    }
+
+    synchronized void show(Round round, UnaryOperator<WatchStatus> change) {
+        if (isNewest(round)) {
+            status = change.apply(status);
             notifyAll();
         }
     }
 
-    @FunctionalInterface
-    private interface Step {
-        WatchStatus after(WatchStatus before);
-    }
-
-    /// Only the compiler knows which source files the named ones use.
-    private ParsedScenario build(Source source) {
-        try {
-            return watchedScenario.parser().apply(source);
-        } finally {
-            WatchedScenario.referencedFiles(source).ifPresent(savePoller::watchFurtherFiles);
+    synchronized void showReport(Round round, String html) {
+        if (isNewest(round)) {
+            report = Optional.of(html);
+            show(round, WatchStatus::withNewReport);
         }
     }
 
-    private void run() {
-        long start = System.nanoTime();
-        try {
-            updateStatus(before ->
-                    before.next(NEUTRAL_TONE, "Reading " + watchedScenario.file(), "", List.of()));
-            var source = watchedScenario.sourceReader().get();
-            WatchedScenario.referencedFiles(source).ifPresent(savePoller::watchAdditionalFiles);
-            var written = build(source);
-            runAndPublish(written, watchedScenario.toRunnableScenario(written), start);
-        } catch (CancellationException _) {
-            // A newer run has replaced this one.
-        } catch (ScenarioException e) {
-            publishFailure(
-                    e.isMissing() ? "Scenario not found" : "The scenario is invalid", e.problems());
-        } catch (RuntimeException | Error e) {
-            publishFailure(
-                    "The run failed with an exception",
-                    List.of(
-                            new Problem(
-                                    watchedScenario.file().toString(), 0, 0, e.toString(), "")));
+    synchronized void say(Round round, String message) {
+        if (isNewest(round)) {
+            messageListener.accept(message);
         }
     }
 
-    private void runAndPublish(ParsedScenario written, Scenario scenario, long start) {
-        var attempt = new Attempt(scenario, start);
-        updateStatus(before -> {
-            activeAttempt = Optional.of(attempt);
-            return before.next(NEUTRAL_TONE, "Running " + scenario.name(), "", List.of());
-        });
-        SimulationRunner.of(scenario).expectManyRuns();
-        var run =
-                Run.of(
-                        scenario,
-                        watchedScenario.replayCommand().apply(scenario),
-                        faultlineVersion,
-                        attempt);
-        try {
-            new HtmlReport().write(run.result(), folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        var headline = run.summary().lines().findFirst().orElseThrow();
-        var took = String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - start) / 1e9);
-        var problems =
-                run
-                        .failure()
-                        .map(broken -> toProblem(scenario, broken.getMessage()))
-                        .or(() -> run.limitation().map(it -> toProblem(scenario, it.finding())))
-                        .or(() ->
-                                run.falseStart()
-                                        .map(it ->
-                                                written.places()
-                                                        .nearestPosition(
-                                                                "programs."
-                                                                        + it.programName()
-                                                                        + ".main")
-                                                        .problem(it.description())))
-                        .stream()
-                        .toList();
-        updateStatus(before -> {
-            activeAttempt = Optional.empty();
-            return before.nextWithReport(
-                    Kind.name(run.result().conclusion().status().tone()),
-                    headline,
-                    "seed " + scenario.seed() + ", in " + took,
-                    problems);
-        });
-        messageListener.accept(headline + " (" + took + ")");
-        problems.forEach(problem -> messageListener.accept(problem.withExcerpt()));
+    /// The HTML of the latest report.
+    synchronized Optional<String> report() {
+        return report;
     }
 
-    private static Problem toProblem(Scenario scenario, String message) {
-        return new Problem(scenario.name(), 0, 0, message, "");
-    }
-
-    private void publishFailure(String headline, List<Problem> problems) {
-        try {
-            updateStatus(before -> {
-                activeAttempt = Optional.empty();
-                return before.next(
-                        "violated",
-                        headline,
-                        before.reportCount() > 0 ? "the previous run is shown below" : "",
-                        problems);
-            });
-            problems.forEach(problem -> messageListener.accept(problem.withExcerpt()));
-        } catch (CancellationException _) {
-            // A newer run has replaced this one.
-        }
-    }
-
-    /// The current status, with the progress of the active run.
+    /// The current status, with the progress of the activity.
     synchronized WatchStatus status() {
-        return activeAttempt
-                .map(attempt -> status.withProgress(attempt.progressText()))
-                .orElse(status);
+        return showsProgress ? status.withDetails(activity.orElseThrow().progressText()) : status;
     }
 
     /// Waits for a status newer than `change`, or for a timeout. The timeout is short during a run,
@@ -241,80 +196,12 @@ final class WatchRunner implements AutoCloseable {
     synchronized WatchStatus after(long change) throws InterruptedException {
         long end =
                 System.nanoTime()
-                        + (activeAttempt.isPresent() ? RUNNING_POLL_TIMEOUT : IDLE_POLL_TIMEOUT)
-                                .toNanos();
+                        + (showsProgress ? RUNNING_POLL_TIMEOUT : IDLE_POLL_TIMEOUT).toNanos();
         long left = end - System.nanoTime();
         while (status.revision() == change && left > 0) {
             wait(Math.ceilDiv(left, 1_000_000));
             left = end - System.nanoTime();
         }
         return status();
-    }
-
-    /// A cancellable run.
-    private static final class Attempt implements Run.Watcher {
-        private final long virtualEndNanos;
-        private final long realStartNanos;
-        private Optional<SimulationHandle> simulation = Optional.empty();
-        private boolean isOver;
-        private boolean isCancelled;
-
-        Attempt(Scenario scenario, long realStartNanos) {
-            this.virtualEndNanos = Math.max(1, scenario.phases().end().nanos());
-            this.realStartNanos = realStartNanos;
-        }
-
-        @Override
-        public void runs(SimulationHandle begun) {
-            synchronized (this) {
-                simulation = Optional.of(begun);
-                if (isCancelled) {
-                    begun.interrupt();
-                }
-            }
-        }
-
-        /// Skips the checks of a cancelled run.
-        @Override
-        public void judges() {
-            synchronized (this) {
-                isOver = true;
-                if (isCancelled) {
-                    throw new CancellationException();
-                }
-            }
-        }
-
-        synchronized void interrupt() {
-            isCancelled = true;
-            if (isOver) {
-                return;
-            }
-            try {
-                simulation.ifPresent(SimulationHandle::interrupt);
-            } catch (UncheckedIOException _) {
-                // The worker JVM has already exited, as after Ctrl-C, which reaches all processes.
-            }
-        }
-
-        synchronized String progressText() {
-            var seconds =
-                    String.format(
-                            Locale.ROOT, "%.1f s", (System.nanoTime() - realStartNanos) / 1e9);
-            if (isOver) {
-                return "checking, after " + seconds;
-            }
-            return simulation
-                            .map(SimulationHandle::progress)
-                            .map(Progress::now)
-                            .map(now ->
-                                    "%s %% of %s s of virtual time, after "
-                                            .formatted(
-                                                    PERCENT * now.nanos() / virtualEndNanos,
-                                                    Quantity.count(
-                                                            virtualEndNanos / 1_000_000_000)))
-                            .orElse("")
-                    + seconds;
-        }
     }
 }

@@ -5,20 +5,16 @@ import io.faultline.scenario.watch.LoopbackHttpServer.Content;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.net.URLConnection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A session of watch mode: reruns a scenario whenever its file is saved, and serves a live page
-/// with the latest report and any scenario errors on a local HTTP port. Connects [FileSavePoller],
-/// [WatchRunner] and [LoopbackHttpServer].
+/// A session of watch mode: reruns or searches a scenario whenever a file is saved, and serves a
+/// live page with the latest report and any scenario errors on a local HTTP port. Connects
+/// [FileSavePoller], [WatchRunner] and [LoopbackHttpServer].
 public final class WatchSession implements AutoCloseable {
 
-    private static final String REPORT_FILE = "report.html";
-
-    private final Path folder;
     private final FileSavePoller savePoller;
     private final WatchRunner runner;
     private final LoopbackHttpServer server;
@@ -31,26 +27,22 @@ public final class WatchSession implements AutoCloseable {
     /// @throws java.net.BindException if the port is in use
     public WatchSession(WatchedScenario subject, int port, String version, Consumer<String> said)
             throws IOException {
-        folder = Files.createTempDirectory("faultline-watch-");
+        // The JDK would keep reading the first version that it saw of a jar that has been rebuilt.
+        URLConnection.setDefaultUseCaches("jar", false);
         savePoller = new FileSavePoller(subject.file());
-        runner = new WatchRunner(subject, savePoller, folder, version, said);
-        try {
-            server =
-                    new LoopbackHttpServer(
-                            port,
-                            Map.of(
-                                    "/",
-                                    _ -> livePage(),
-                                    "/now",
-                                    this::statusResponse,
-                                    "/run",
-                                    _ -> latestReport()));
-        } catch (IOException e) {
-            Files.delete(folder);
-            throw e;
-        }
+        runner = new WatchRunner(subject, savePoller, version, said);
+        server =
+                new LoopbackHttpServer(
+                        port,
+                        Map.of(
+                                "/",
+                                _ -> livePage(),
+                                "/now",
+                                this::statusResponse,
+                                "/run",
+                                _ -> latestReport()));
         said.accept(pageUrl().toString()); // before the run's thread can report anything
-        runner.startRun();
+        runner.startRun(Stopwatch.sinceStart());
     }
 
     private Content livePage() {
@@ -67,11 +59,10 @@ public final class WatchSession implements AutoCloseable {
         return new Content("application/json", new WatchPage(status).json());
     }
 
-    private Content latestReport() throws IOException {
-        var page = folder.resolve(REPORT_FILE);
-        return Files.exists(page)
-                ? new Content("text/html; charset=utf-8", Files.readAllBytes(page))
-                : Content.html(Html.renderPage("No run yet", Optional.empty(), _ -> {}));
+    private Content latestReport() {
+        return Content.html(
+                runner.report()
+                        .orElseGet(() -> Html.renderPage("No run yet", Optional.empty(), _ -> {})));
     }
 
     /// The URL of the live page.
@@ -82,7 +73,7 @@ public final class WatchSession implements AutoCloseable {
     /// Polls the files once, and starts a new run if one was saved.
     public void poll() {
         if (savePoller.poll()) {
-            runner.startRun();
+            runner.startRun(Stopwatch.sinceSave(savePoller.saveNanos()));
         }
     }
 
@@ -90,11 +81,5 @@ public final class WatchSession implements AutoCloseable {
     public void close() {
         server.close();
         runner.close();
-        try {
-            Files.deleteIfExists(folder.resolve(REPORT_FILE));
-            Files.delete(folder);
-        } catch (IOException _) {
-            // A run that has not stopped may still write there. The OS cleans up temporary files.
-        }
     }
 }

@@ -1,7 +1,5 @@
 package io.faultline.scenario.watch;
 
-import io.faultline.scenario.format.Problem;
-
 import java.util.List;
 
 /// The state of watch mode as shown in the browser: whether the scenario is being read, is running,
@@ -12,28 +10,27 @@ import java.util.List;
 /// @param tone `held`, `violated`, `inconclusive`, or `neutral` during a run
 /// @param headline the current activity, or the result
 /// @param details the progress, or the time taken
-/// @param problems the errors in the scenario
+/// @param notes the errors in the scenario, or the details of a search; each may have several lines
 record WatchStatus(
         long revision,
         long reportCount,
         String tone,
         String headline,
         String details,
-        List<Problem> problems) {
+        List<String> notes) {
 
     /// The next status.
-    WatchStatus next(String tone, String headline, String details, List<Problem> problems) {
-        return new WatchStatus(revision + 1, reportCount, tone, headline, details, problems);
+    WatchStatus next(String tone, String headline, String details, List<String> notes) {
+        return new WatchStatus(revision + 1, reportCount, tone, headline, details, notes);
     }
 
-    /// The next status, after a run that has produced a report.
-    WatchStatus nextWithReport(
-            String tone, String headline, String details, List<Problem> problems) {
-        return new WatchStatus(revision + 1, reportCount + 1, tone, headline, details, problems);
+    /// The same status, after a run has produced a report.
+    WatchStatus withNewReport() {
+        return new WatchStatus(revision + 1, reportCount + 1, tone, headline, details, notes);
     }
 
-    /// The same status with updated progress.
-    WatchStatus withProgress(String progress) {
-        return new WatchStatus(revision, reportCount, tone, headline, progress, problems);
+    /// The same status with other details.
+    WatchStatus withDetails(String other) {
+        return new WatchStatus(revision, reportCount, tone, headline, other, notes);
     }
 }

@@ -1,8 +1,8 @@
 package io.faultline.scenario.watch;
 
 import io.faultline.scenario.ParsedScenario;
-import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.entity.SourceReference;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.SettingLocations;
@@ -24,21 +24,27 @@ import java.util.stream.Stream;
 /// The scenario file that watch mode reruns on every save, with the functions to read and parse it.
 ///
 /// @param file the scenario file
-/// @param sourceReader reads the file's current text
+/// @param sourceReader reads the file's current text, and may set the thread's context class loader
+///   to a new one for the user's class path
 /// @param parser parses that text
 /// @param seedOverride overrides the scenario's seed, if present
-/// @param replayCommand gives the command that reproduces a run
+/// @param search the seeds to search in place of a single run, if present
+/// @param runCommand the command that reproduces a run, but for its seed
 public record WatchedScenario(
         Path file,
         Supplier<Source> sourceReader,
         Function<Source, ParsedScenario> parser,
         Optional<Long> seedOverride,
-        Function<Scenario, String> replayCommand) {
+        Optional<SeedRange> search,
+        String runCommand) {
+
+    /// @param jobs how many seeds are run at once
+    public record SeedRange(Seeds seeds, int jobs) {}
 
     private static final String JAVA_SUFFIX = ".java";
 
-    Scenario toRunnableScenario(ParsedScenario written) {
-        return seedOverride.map(written.scenario()::withSeed).orElseGet(written::scenario).drawn();
+    String replayCommand(long seed) {
+        return runCommand + " --seed " + seed;
     }
 
     /// The other files to watch: those that a scenario names, such as measurements, settings and

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import picocli.CommandLine;
 
@@ -38,6 +40,18 @@ class WatchCommandTest {
         assertThat(opened.toString()).matches("http://127\\.0\\.0\\.1:\\d+/");
         assertThat(out.toString()).startsWith(opened + System.lineSeparator());
         assertThat(err.toString()).startsWith("faultline: cannot start a browser");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--seed=1, --seeds=1..9, cannot be combined",
+        "--seed=1, --jobs=2, requires --seeds"
+    })
+    void optionsThatWouldBeIgnoredAreRejected(String one, String other, String reason) {
+        var watch = Cli.run("watch", "small.yaml", one, other);
+
+        assertThat(watch.code()).isEqualTo(64);
+        assertThat(watch.err()).contains(reason);
     }
 
     @Test

@@ -70,7 +70,8 @@ class WatchSessionTest {
                                         .read(source, Map.of())
                                         .buildPrograms(),
                         Optional.empty(),
-                        scenario -> "./faultline run small.yaml --seed " + scenario.seed());
+                        Optional.empty(),
+                        "./faultline run small.yaml");
         return new WatchSession(subject, port, "test", messages::add);
     }
 

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -26,6 +28,11 @@ import javax.tools.ToolProvider;
 /// @param files absolute paths
 /// @param weaves whether the files contain entities
 record SourceCompilation(List<Path> files, List<Path> classPath, boolean weaves) {
+
+    /// After so many compilations, the next one is hardly faster.
+    private static final int COMPILATIONS_UNTIL_WARM = 6;
+
+    private static final AtomicInteger COMPILATIONS = new AtomicInteger();
 
     /// @param classNames the qualified name of the class that is named after each of the files
     /// @param sources all files that the compiler has read
@@ -46,6 +53,22 @@ record SourceCompilation(List<Path> files, List<Path> classPath, boolean weaves)
         return key.toString();
     }
 
+    /// Compiles and discards the classes, until the compiler of this JVM is warm.
+    void warmUp(BooleanSupplier goesOn) {
+        try {
+            while (COMPILATIONS.get() < COMPILATIONS_UNTIL_WARM && goesOn.getAsBoolean()) {
+                var classes = Files.createTempDirectory("faultline-classes");
+                try {
+                    run(new SourceSnapshot(), classes);
+                } finally {
+                    CacheEntry.deleteRecursively(classes);
+                }
+            }
+        } catch (IOException | IllegalArgumentException _) {
+            // The sources have been edited since. Their own compilation reports the error.
+        }
+    }
+
     /// @param snapshot receives the directories in which the compiler looks
     /// @throws IllegalArgumentException if compilation fails
     Output run(SourceSnapshot snapshot, Path classes) throws IOException {
@@ -55,6 +78,7 @@ record SourceCompilation(List<Path> files, List<Path> classPath, boolean weaves)
                     "this Java runtime has no compiler for '%s'; use a JDK"
                             .formatted(files.getFirst()));
         }
+        COMPILATIONS.incrementAndGet();
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         try (var standard =
                 compiler.getStandardFileManager(diagnostics, null, StandardCharsets.UTF_8)) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /// Compiles a program that a scenario gives as a Java source file, as `java Client.java` would. The
@@ -44,12 +45,27 @@ public record SourceFile(Path file, List<Path> dependencies) {
     /// @param files all of them, including this one
     /// @throws IllegalArgumentException if compilation fails
     public Compiled compileEntities(List<Path> files) {
-        return compile(
-                files,
-                Stream.of(Simulation.class, NodeEntity.class)
-                        .map(it -> BundledClasses.jarOrDirectoryOf(it).orElseThrow())
-                        .toList(),
-                true);
+        return compile(files, entityClassPath(), true);
+    }
+
+    private static List<Path> entityClassPath() {
+        return Stream.of(Simulation.class, NodeEntity.class)
+                .map(it -> BundledClasses.jarOrDirectoryOf(it).orElseThrow())
+                .toList();
+    }
+
+    /// Repeats [#compileEntities] without the cache, until this JVM has a warm compiler.
+    ///
+    /// @param goesOn is asked before each compilation
+    public void warmUpForEntities(List<Path> files, BooleanSupplier goesOn) {
+        compilationOf(files, entityClassPath(), true).warmUp(goesOn);
+    }
+
+    private SourceCompilation compilationOf(List<Path> files, List<Path> bundled, boolean weaves) {
+        return new SourceCompilation(
+                files.stream().map(Path::toAbsolutePath).toList(),
+                Stream.concat(bundled.stream(), dependencies.stream()).toList(),
+                weaves);
     }
 
     private Compiled compile(List<Path> files, List<Path> bundled, boolean weaves) {
@@ -58,12 +74,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
                 throw new IllegalArgumentException("there is no file '" + each + "'");
             }
         }
-        var compilation =
-                new SourceCompilation(
-                        files.stream().map(Path::toAbsolutePath).toList(),
-                        Stream.concat(bundled.stream(), dependencies.stream()).toList(),
-                        weaves);
-        var result = findOrCompile(compilation);
+        var result = findOrCompile(compilationOf(files, bundled, weaves));
         var main = result.output().classNames().get(files.indexOf(file));
         if (!Files.exists(result.classes().resolve(main.replace('.', '/') + ".class"))) {
             throw new IllegalArgumentException(
