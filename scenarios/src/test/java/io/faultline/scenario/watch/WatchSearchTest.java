@@ -42,7 +42,7 @@ class WatchSearchTest {
             """
             apiVersion: faultline/v2
             name: small
-            topology: { partitions: 3, startJitter: 0ms }
+            topology: { partitions: 3 }
             protocol: { detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 3s, failure: 9s } }
             phases: { chaos: 30s }
             expect: { never: [partition-failed] }
@@ -163,7 +163,7 @@ class WatchSearchTest {
 
     @Test
     void aCleanRangeSaysThatItsRunsWereIdentical() throws Exception {
-        watch(MODEL, "1..3");
+        watch(MODEL.replace("v2", "v1"), "1..3"); // whose defaults are not random
 
         assertThat(nextResult())
                 .startsWith("CLEAN  small, seeds 1..3: 3 clean, 0 inconclusive (")
@@ -220,7 +220,7 @@ class WatchSearchTest {
     void aConditionThatNoSeedSatisfiesMakesTheRangeInconclusive() throws Exception {
         var rare =
                 "@io.faultline.model.entity.Invariant(sometimes = true) static boolean isRare(Dice"
-                    + " node) { return node.roll == %s; }";
+                        + " node) { return node.roll == %s; }";
         watchDice(NODE.formatted("", "true", rare.formatted(7)));
         assertThat(nextResult()).startsWith("CLEAN").contains("assertions: 1 of 1");
 
