@@ -10,17 +10,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.DoubleConsumer;
+import java.util.function.DoublePredicate;
 
 /// Measures the CPU time of the examples of entities as whole processes, beside hand-written
 /// simulators of the same protocols. The builds take turns, so that a temporary slowdown of the
 /// machine affects them alike.
 final class EntityBenchmark {
     private static final Path EXAMPLES = Path.of("docs/examples/protocols");
-    private static final int MEMBERS = 10_000;
+    private static final int MEMBERS = 1_000;
     private static final int SHARDS = 1_000;
+
+    /// A warm seed is one of the last quarter of a search that gets so much CPU time.
+    private static final int BUDGET_SECONDS = 60;
+
+    private static final double WARM_SECONDS = BUDGET_SECONDS * 0.75;
 
     private final List<String> launchers;
 
@@ -38,7 +42,7 @@ final class EntityBenchmark {
         var benchmark = new EntityBenchmark(launchers);
         System.out.println(ForkedJvm.describeEnvironment());
         for (var launcher : launchers) {
-            benchmark.search(launcher, "raft", 1); // fills the caches
+            searchSeconds(launcher, 1); // fills the caches
         }
         for (int round = 1; round <= rounds; round++) {
             System.err.println("round " + round + " of " + rounds);
@@ -48,35 +52,23 @@ final class EntityBenchmark {
     }
 
     private void measureRound() throws IOException, InterruptedException {
-        for (var launcher : launchers) {
-            var search = search(launcher, "raft", 5_000);
-            add("Raft, ms for a warm seed", launcher, search.millisPerSeedFrom(4_000));
-            add("Raft, s for 5,000 seeds", launcher, search.seconds);
+        for (int seeds : new int[] {200, 5_000}) {
+            for (var launcher : launchers) {
+                add(
+                        "Raft, s for %s seeds".formatted(seeds),
+                        launcher,
+                        searchSeconds(launcher, seeds));
+            }
         }
-        addHandwritten("Raft, ms for a warm seed", "raft", 0);
-        for (var launcher : launchers) {
-            add("Raft, s for 200 seeds", launcher, search(launcher, "raft", 200).seconds);
-        }
-        var gossip = "Gossip among 10,000, ms for a warm seed";
-        for (var launcher : launchers) {
-            add(gossip, launcher, search(launcher, "gossip", 8).millisPerSeedFrom(3));
-            add(
-                    "Gossip among 10,000, s for a run with its report",
-                    launcher,
-                    run(launcher, "gossip"));
-        }
+        var raft = "Raft, ms for a warm seed";
+        addWarmSeeds(raft, "raft");
+        addHandwritten(raft, "raft", 0);
+        var gossip = "Gossip among 1,000, ms for a warm seed";
+        addWarmSeeds(gossip, "gossip", "--set", "members=" + MEMBERS);
         addHandwritten(gossip, "gossip", MEMBERS);
         addHandwritten(gossip, "gossip-ssj", MEMBERS);
         var shards = "1,000 shards, ms for a warm seed";
-        for (var launcher : launchers) {
-            if (Files.exists(example(launcher, "shards"))) {
-                add(
-                        shards,
-                        launcher,
-                        search(launcher, "shards", 12, "--set", "shards=" + SHARDS)
-                                .millisPerSeedFrom(5));
-            }
-        }
+        addWarmSeeds(shards, "shards", "--set", "shards=" + SHARDS);
         addHandwritten(shards, "shards", SHARDS);
     }
 
@@ -101,62 +93,66 @@ final class EntityBenchmark {
         add(row, simulator.endsWith("ssj") ? "SSJ" : "by hand", Double.parseDouble(answer[0]));
     }
 
-    /// @param secondsBySeeds the CPU seconds at which that many seeds were first seen to be stored
-    private record Search(double seconds, NavigableMap<Integer, Double> secondsBySeeds) {
-        double millisPerSeedFrom(int seed) {
-            var first = secondsBySeeds.floorEntry(seed);
-            // The summary is written after the last seed.
-            var last = secondsBySeeds.lowerEntry(secondsBySeeds.lastKey());
-            return 1_000 * (last.getValue() - first.getValue()) / (last.getKey() - first.getKey());
-        }
-    }
-
-    private Search search(String launcher, String name, int seeds, String... options)
+    private void addWarmSeeds(String row, String name, String... options)
             throws IOException, InterruptedException {
-        try (var scratch = new ScratchDirectory();
-                var stored = new LineCounter(scratch.folder().resolve("out/runs.ndjson"))) {
-            var command =
-                    new ArrayList<>(
-                            List.of(
-                                    launcher,
-                                    "search",
-                                    example(launcher, name).toString(),
-                                    "--seeds",
-                                    "1.." + seeds,
-                                    "--jobs",
-                                    "1"));
-            command.addAll(List.of(options));
-            var progress = new TreeMap<Integer, Double>();
-            double seconds =
-                    cpuSeconds(command, scratch, it -> progress.putIfAbsent(stored.count(), it));
-            return new Search(seconds, progress);
+        for (var launcher : launchers) {
+            try (var scratch = new ScratchDirectory();
+                    var stored = new LineCounter(scratch.folder().resolve("out/runs.ndjson"))) {
+                // The CPU seconds at which so many seeds were first seen to be stored.
+                var secondsBySeeds = new TreeMap<Integer, Double>();
+                search(
+                        launcher,
+                        name,
+                        Integer.MAX_VALUE,
+                        List.of(options),
+                        scratch,
+                        seconds -> {
+                            secondsBySeeds.putIfAbsent(stored.count(), seconds);
+                            return seconds >= BUDGET_SECONDS;
+                        });
+                secondsBySeeds.values().removeIf(it -> it < WARM_SECONDS);
+                var first = secondsBySeeds.firstEntry();
+                var last = secondsBySeeds.lastEntry();
+                add(
+                        row,
+                        launcher,
+                        1_000
+                                * (last.getValue() - first.getValue())
+                                / (last.getKey() - first.getKey()));
+            }
         }
     }
 
-    private static double run(String launcher, String name)
+    private static double searchSeconds(String launcher, int seeds)
             throws IOException, InterruptedException {
         try (var scratch = new ScratchDirectory()) {
-            return cpuSeconds(
-                    List.of(launcher, "run", example(launcher, name).toString()), scratch, _ -> {});
+            return search(launcher, "raft", seeds, List.of(), scratch, _ -> false);
         }
     }
 
-    private static double cpuSeconds(
-            List<String> command, ScratchDirectory scratch, DoubleConsumer sampler)
+    /// @return its CPU seconds
+    private static double search(
+            String launcher,
+            String name,
+            int seeds,
+            List<String> options,
+            ScratchDirectory scratch,
+            DoublePredicate isDone)
             throws IOException, InterruptedException {
-        var whole = new ArrayList<>(command);
-        whole.addAll(List.of("--out", scratch.folder().resolve("out").toString()));
-        var process =
-                MeteredProcess.run(
-                        whole,
-                        seconds -> {
-                            sampler.accept(seconds);
-                            return false;
-                        },
-                        scratch.folder().resolve("log"));
-        if (process.exitCode() != 0) {
+        var command =
+                new ArrayList<>(
+                        List.of(
+                                launcher,
+                                "search",
+                                example(launcher, name).toString(),
+                                "--seeds=1.." + seeds,
+                                "--jobs=1",
+                                "--out=" + scratch.folder().resolve("out")));
+        command.addAll(options);
+        var process = MeteredProcess.run(command, isDone, scratch.folder().resolve("log"));
+        if (process.exitCode() != 0 && !process.wasStopped()) {
             throw new IllegalStateException(
-                    whole + " exited with " + process.exitCode() + ":\n" + process.output());
+                    command + " exited with " + process.exitCode() + ":\n" + process.output());
         }
         return process.cpuSeconds();
     }

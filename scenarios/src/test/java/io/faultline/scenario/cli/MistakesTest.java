@@ -51,7 +51,7 @@ class MistakesTest {
         Files.writeString(folder.resolve("Raft.java"), "class Raft { int term = true ? 1 : 2; }");
         run("search DIR/lossy.yaml --seeds 1..5 --out DIR/search");
         run("run DIR/lossy.yaml --seed 3 --out DIR/run");
-        copy("run", "changed", "scenario.resolved.yaml", "chance: 25%", "chance: 26%");
+        copy("run", "changed", "scenario.resolved.yaml", "chance: 25%", "chance: 75%");
         copy("run", "torn", "result.json", "\"seed\"", "\"sed\"");
         copy(
                 "search",
