@@ -86,14 +86,19 @@ class BriefSeedsTest {
     }
 
     @Test
-    void aCheckThatCountsMessagesDoesNotHoldForLackOfThem() {
-        var silent = EntityRuns.scenario(Inspector.class, 2).with("expect.never", "[cascade]");
-        var raft = example("raft").with("expect.never", "[cascade]");
+    void aCascadeThatOnlyMessagesRuleOutNeedsNoSecondRun() {
+        var raft = example("raft").with("expect.never", "[cascade]").scenario();
 
-        for (var sketch : List.of(silent, raft)) {
-            var brief = Run.briefly(sketch.scenario(), new Run.Options("", ""));
-            assertThat(!brief.held() || sketch.run().held()).isTrue();
-        }
+        assertThat(Run.briefly(raft, new Run.Options("", "")).verdict().answer())
+                .isEqualTo(runBoth(raft).result().verdict().answer());
+    }
+
+    @Test
+    void aCheckThatReadsMessagesDoesNotHoldForLackOfThem() {
+        var undisturbed = example("shards").with("faults", "[]").scenario();
+
+        assertThat(Run.briefly(undisturbed, new Run.Options("", "")).verdict().answer())
+                .isEqualTo(Answer.INCONCLUSIVE);
     }
 
     /// Its leader does not go back to the end of a follower's log, which breaks no invariant.
