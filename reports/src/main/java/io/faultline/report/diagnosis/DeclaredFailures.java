@@ -105,7 +105,7 @@ final class DeclaredFailures {
                         ImpactCategory.SLOWNESS.isCausedBy(it.injection())
                                 && it.from() <= work.get().to()
                                 && it.to() >= work.get().from()
-                                && it.hosts().contains(work.get().host()))
+                                && faults.hasHit(it, work.get().host()))
                 .findFirst();
     }
 }

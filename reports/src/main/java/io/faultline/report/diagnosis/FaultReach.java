@@ -6,26 +6,49 @@ import io.faultline.report.timeline.Life;
 import io.faultline.report.timeline.RunTimeline;
 
 import java.time.Duration;
-import java.util.Collection;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Which failures of hosts the faults of a run can have caused directly.
-record FaultReach(RunTimeline timeline) {
+final class FaultReach {
 
     /// A fault's effects may outlast it by twice its length, within these bounds.
     private static final long MIN_GRACE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long MAX_GRACE_NANOS = Duration.ofSeconds(15).toNanos();
 
+    private final RunTimeline timeline;
+
+    /// A fault may hit thousands of hosts, and is asked about each. Looked up, never iterated.
+    private final Map<FaultPeriod, Set<String>> hostsByFault = new IdentityHashMap<>();
+
+    FaultReach(RunTimeline timeline) {
+        this.timeline = timeline;
+    }
+
+    /// Whether a host is one of those that a fault has [hit][FaultPeriod#hosts].
+    boolean hasHit(FaultPeriod fault, String host) {
+        return fault.target() instanceof FaultTarget.Hosts && hostsOf(fault).contains(host);
+    }
+
     /// The hosts that a fault has hit or cut off; all, if it does not say.
-    Collection<String> hostsOf(FaultPeriod fault) {
+    Set<String> hostsOf(FaultPeriod fault) {
+        return hostsByFault.computeIfAbsent(fault, this::findHosts);
+    }
+
+    private Set<String> findHosts(FaultPeriod fault) {
         return switch (fault.target()) {
-            case FaultTarget.Hosts(var hosts) -> hosts;
-            case FaultTarget.Links(var hosts) -> hosts.isEmpty() ? timeline.hosts() : hosts;
-            case FaultTarget.NetworkPartition _ -> timeline.cutOffHosts(fault.from());
+            case FaultTarget.Hosts(var hosts) -> new LinkedHashSet<>(hosts);
+            case FaultTarget.Links(var hosts) ->
+                    hosts.isEmpty() ? timeline.hosts() : new LinkedHashSet<>(hosts);
+            case FaultTarget.NetworkPartition _ ->
+                    new LinkedHashSet<>(timeline.cutOffHosts(fault.from()));
             case FaultTarget.Unknown _ -> timeline.hosts();
         };
     }
@@ -48,7 +71,7 @@ record FaultReach(RunTimeline timeline) {
     /// errors.
     boolean wasDamaged(String host, long time) {
         return timeline.faults().stream()
-                .anyMatch(it -> it.damagesData() && it.isActive(time) && it.hosts().contains(host));
+                .anyMatch(it -> it.damagesData() && it.isActive(time) && hasHit(it, host));
     }
 
     private static long graceNanos(FaultPeriod fault) {
