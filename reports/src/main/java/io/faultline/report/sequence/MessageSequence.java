@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -199,11 +200,12 @@ public final class MessageSequence {
         return selection.steps();
     }
 
-    /// All steps of the run until the last chosen one.
-    Stream<Step> allSteps() {
-        return messages.trace().stream()
-                .limit(steps().getLast().index() + 1L)
-                .flatMap(it -> Step.of(it, messages.actorsByNode()).stream());
+    /// Goes through all steps of the run until the last chosen one.
+    void forEachStep(Consumer<Step> action) {
+        int last = steps().getLast().index();
+        for (int i = 0; i <= last; i++) {
+            Step.of(messages.trace().get(i), messages.actorsByNode()).ifPresent(action);
+        }
     }
 
     List<String> lanes() {

@@ -41,17 +41,16 @@ public final class SequenceDiagram {
 
     private void writeTo(Html html) {
         var chosen = sequence.steps().stream().map(Step::index).collect(Collectors.toSet());
-        sequence.allSteps()
-                .forEach(step -> {
-                    if (chosen.contains(step.index())) {
-                        writeGap();
-                        lifelines.advance(step);
-                        writeRow(step);
-                    } else {
-                        lifelines.advance(step);
-                        omitted++;
-                    }
-                });
+        sequence.forEachStep(step -> {
+            if (chosen.contains(step.index())) {
+                writeGap();
+                lifelines.advance(step);
+                writeRow(step);
+            } else {
+                lifelines.advance(step);
+                omitted++;
+            }
+        });
         var caption = Html.fragment();
         caption.write(
                 "%s Time runs downwards, and a message appears when it arrives or is dropped."

@@ -1,6 +1,7 @@
 package io.faultline.report.sequence;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
 import io.faultline.model.entity.ChangeRecorder;
 import io.faultline.model.history.Returned;
 import io.faultline.report.program.Evidence.Line;
@@ -28,14 +29,32 @@ final class Stall {
     /// The steps of one kind between the same entities.
     ///
     /// @param second shows the cycle once it has settled
-    record Repetition(Step second, Step last, int count) {}
+    record Repetition(Step second, SimTime until, int count) {}
+
+    private record StepKind(Step.Type type, String lane, String sender, String label) {}
+
+    /// Counts the steps of one kind. It keeps none, because a large run has millions.
+    private static final class Occurrences {
+        int count;
+        int secondIndex;
+        long lastTime;
+
+        void add(Step step) {
+            count++;
+            lastTime = step.time();
+            if (count == 2) {
+                secondIndex = step.index();
+            }
+        }
+
+        Repetition toRepetition(EntityDetails.Messages messages) {
+            var second = Step.of(messages.trace().get(secondIndex), messages.actorsByNode());
+            return new Repetition(second.orElseThrow(), new SimTime(lastTime), count);
+        }
+    }
 
     Stall(EntityDetails.Messages messages, RunTimeline timeline, ChangeRecorder.History history) {
         var trace = messages.trace();
-        var steps =
-                trace.stream()
-                        .flatMap(it -> Step.of(it, messages.actorsByNode()).stream())
-                        .toList();
         history.lastTrue()
                 .ifPresent(it ->
                         progress.add(
@@ -50,10 +69,7 @@ final class Stall {
                             "",
                             change.host() + ": " + MessageSequence.describe(change.variable())));
         }
-        var lastSuccess =
-                steps.reversed().stream()
-                        .filter(it -> it.entry().what() instanceof Returned)
-                        .findFirst();
+        var lastSuccess = lastSuccess(messages);
         lastSuccess.ifPresent(it ->
                 progress.add(
                         new Line(
@@ -73,27 +89,36 @@ final class Stall {
                 end - lastGood < (end - timeline.lastChangeOfFaults()) / 2
                         ? timeline.lastChangeOfFaults()
                         : Math.max(lastGood, timeline.lastChangeOfFaults());
-        cycle = repetitions(steps, end);
+        cycle = repetitions(messages, end);
+    }
+
+    private static Optional<Step> lastSuccess(EntityDetails.Messages messages) {
+        Trace.Entry last = null;
+        for (var entry : messages.trace().only(Returned.class)) {
+            last = entry;
+        }
+        return last == null ? Optional.empty() : Step.of(last, messages.actorsByNode());
     }
 
     /// Those that go on in the last half of the time; the rarest say most.
-    private List<Repetition> repetitions(List<Step> steps, long end) {
-        var byKind = new LinkedHashMap<List<?>, List<Step>>();
-        for (var step : steps) {
-            if (step.time() > since && step.type() != Step.Type.OPERATION) {
-                byKind.computeIfAbsent(
-                                List.of(step.type(), step.lane(), step.sender(), step.label()),
-                                _ -> new ArrayList<>())
-                        .add(step);
+    private List<Repetition> repetitions(EntityDetails.Messages messages, long end) {
+        var byKind = new LinkedHashMap<StepKind, Occurrences>();
+        for (var entry : messages.trace()) {
+            if (entry.time().nanos() <= since) {
+                continue;
+            }
+            var step = Step.of(entry, messages.actorsByNode()).orElse(null);
+            if (step != null && step.type() != Step.Type.OPERATION) {
+                var kind = new StepKind(step.type(), step.lane(), step.sender(), step.label());
+                byKind.computeIfAbsent(kind, _ -> new Occurrences()).add(step);
             }
         }
         return byKind.values().stream()
-                .filter(it ->
-                        it.size() >= MIN_REPETITIONS && it.getLast().time() > (since + end) / 2)
-                .map(it -> new Repetition(it.get(1), it.getLast(), it.size()))
-                .sorted(Comparator.comparingInt(Repetition::count))
+                .filter(it -> it.count >= MIN_REPETITIONS && it.lastTime > (since + end) / 2)
+                .sorted(Comparator.comparingInt(it -> it.count))
                 .limit(MAX_CYCLE_STEPS)
-                .sorted(Comparator.comparingInt(it -> it.second.index()))
+                .sorted(Comparator.comparingInt(it -> it.secondIndex))
+                .map(it -> it.toRepetition(messages))
                 .toList();
     }
 
@@ -134,10 +159,7 @@ final class Stall {
                                                                 it.second.description(details)),
                                                         Quantity.count(it.count, "time"),
                                                         Quantity.inMilliseconds(
-                                                                it.last
-                                                                        .entry()
-                                                                        .time()
-                                                                        .toString()))))
+                                                                it.until.toString()))))
                         .toList();
         return new Lines(lines, 0);
     }
