@@ -6,6 +6,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.Payload;
 import io.faultline.report.json.Json;
 import io.faultline.report.json.RecordJson;
 
@@ -36,8 +37,8 @@ final class EventLines {
 
     private static final byte[] INDEX_PREFIX = ascii("{\"i\":");
     private static final byte[] TIME_PREFIX = ascii(",\"t\":");
-    private static final byte[] AT_PREFIX = ascii(",\"at\":\"");
-    private static final byte[] ACTOR_PREFIX = ascii("\",\"actor\":");
+    private static final byte[] AT_PREFIX = ascii(",\"at\":");
+    private static final byte[] ACTOR_PREFIX = ascii(",\"actor\":");
     private static final byte[] CAUSE_PREFIX = ascii("},\"cause\":");
     private static final byte[] NO_CAUSE = ascii("}");
     private static final byte[] LINE_END = ascii("}\n");
@@ -92,9 +93,9 @@ final class EventLines {
         append(TIME_PREFIX);
         append(entry.time().nanos());
         append(AT_PREFIX);
-        append(ascii(entry.time().toString()));
+        writeString(entry.time().toString());
         append(ACTOR_PREFIX);
-        append(encodedName(entry.actor()));
+        writeString(entry.actor());
         writeObservation(entry.what());
         if (entry.cause() == Trace.NO_CAUSE) {
             append(NO_CAUSE);
@@ -127,7 +128,12 @@ final class EventLines {
     }
 
     private void writeValue(Object value) throws IOException {
-        if (value instanceof PartitionId || value instanceof NodeId || value instanceof Enum) {
+        if (value instanceof String || value instanceof Payload) {
+            writeString(value.toString());
+        } else if (value instanceof PartitionId
+                || value instanceof NodeId
+                || value instanceof Enum
+                || value instanceof Boolean) {
             append(encodedName(value));
         } else if (value instanceof Duration span) {
             append(span.toNanos());
@@ -138,6 +144,33 @@ final class EventLines {
         } else {
             append(encode(value));
         }
+    }
+
+    private void writeString(String text) throws IOException {
+        if (!appendUnescaped(text)) {
+            append(encode(text));
+        }
+    }
+
+    /// Appends a string in quotes.
+    ///
+    /// @return false, having appended nothing, if it needs an escape, is not ASCII or does not fit
+    private boolean appendUnescaped(String text) {
+        int at = bufferedBytes;
+        if (text.length() > BUFFER_SIZE - at - 2) {
+            return false;
+        }
+        buffer[at++] = '"';
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (next < ' ' || next > '~' || next == '"' || next == '\\') {
+                return false;
+            }
+            buffer[at++] = (byte) next;
+        }
+        buffer[at++] = '"';
+        bufferedBytes = at;
+        return true;
     }
 
     private byte[] encodedName(Object name) {

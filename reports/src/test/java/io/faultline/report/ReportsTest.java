@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.kernel.Outcome;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.observation.Observed.OperationCompleted;
+import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
@@ -208,6 +209,30 @@ class ReportsTest {
         for (var line : lines) {
             assertIsJson(line);
         }
+    }
+
+    @Test
+    void eventLogHasEveryTextAsItWasObserved() throws IOException {
+        var texts = new ArrayList<>(List.of("", "x".repeat(100_000), "ü€\uD83D\uDE00"));
+        for (char c = 0; c < 256; c++) {
+            // Together they cross the end of the buffer several times.
+            texts.add("a".repeat(1_000) + c + "z");
+        }
+        var builder = new TraceBuilder();
+        texts.forEach(it -> builder.at(0, new Printed(it, false)));
+
+        var file = new EventLog().write(with(RESULT, builder), folder);
+
+        var read = new ArrayList<String>();
+        try (var parser = new JsonFactory().createParser(ObjectReadContext.empty(), file)) {
+            while (parser.nextToken() != null) {
+                if (parser.hasToken(JsonToken.VALUE_STRING)
+                        && "line".equals(parser.currentName())) {
+                    read.add(parser.getString());
+                }
+            }
+        }
+        assertThat(read).isEqualTo(texts);
     }
 
     @Test

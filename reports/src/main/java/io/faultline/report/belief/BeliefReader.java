@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// Merges the beliefs of all entities. A host has the worst status that any gives it, and there is
@@ -30,7 +30,7 @@ final class BeliefReader {
     private final RunTimeline timeline;
     private final Reachability reachability;
     private final Map<String, String> groupByHost; // looked up, never iterated
-    private final SortedMap<String, Believer> believers = new TreeMap<>();
+    private final Map<String, Believer> believers = new HashMap<>(); // sorted for any reader
 
     // These are looked up, never iterated.
     private final Map<String, Subject> subjects = new HashMap<>();
@@ -54,7 +54,7 @@ final class BeliefReader {
     }
 
     private static final class Believer {
-        final SortedMap<String, Statement> doubts = new TreeMap<>();
+        final Map<String, Statement> doubts = new HashMap<>(); // sorted for any reader
         Statement quorum;
         String role = "";
         boolean isRunning;
@@ -102,8 +102,10 @@ final class BeliefReader {
     /// The declarations of failure that running entities still hold, including those that do not
     /// count.
     List<Trace.Entry> heldDeclarations() {
-        return believers.values().stream()
-                .flatMap(it -> it.doubts.values().stream())
+        return believers.entrySet().stream()
+                .filter(it -> !it.getValue().doubts.isEmpty())
+                .sorted(Map.Entry.comparingByKey())
+                .flatMap(it -> new TreeMap<>(it.getValue().doubts).values().stream())
                 .filter(it -> it.status() == PartitionStatus.FAILED)
                 .map(Statement::entry)
                 .toList();
@@ -231,7 +233,7 @@ final class BeliefReader {
     /// A host that is down stays failed until it returns, so that a successor does not detect it
     /// again.
     private void lapse(Trace.Entry entry, Believer believer, Predicate<Statement> isLapsing) {
-        for (var host : List.copyOf(believer.doubts.keySet())) {
+        for (var host : new TreeSet<>(believer.doubts.keySet())) {
             if (isLapsing.test(believer.doubts.get(host))) {
                 count(subjects.get(host), believer.doubts.remove(host), -1);
                 if (timeline.isUp(host, entry.time().nanos())) {

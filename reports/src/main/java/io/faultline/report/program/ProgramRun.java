@@ -33,11 +33,11 @@ public final class ProgramRun {
     private final List<RolePeriod> rolePeriods;
     private final List<DiskLoss> diskLosses;
     private final HangDumps hangDumps;
-    private final SortedSet<String> hosts = new TreeSet<>();
     private final List<InjectedFault> faults;
     private final ClientHistory clientHistory;
     private final PassingRuns passingRuns;
     private BeliefHistory beliefs;
+    private SortedSet<String> hosts;
 
     public ProgramRun(
             Trace trace,
@@ -58,7 +58,6 @@ public final class ProgramRun {
 
         this.diskLosses = List.copyOf(diskLosses);
         this.hangDumps = hangDumps;
-        hosts.addAll(timeline.hosts());
         faults = timeline.injections().stream().map(it -> new InjectedFault(it, timeline)).toList();
         rolePeriods =
                 roles.map(defined -> RolePeriod.in(trace, endTime, defined))
@@ -156,7 +155,10 @@ public final class ProgramRun {
     }
 
     SortedSet<String> hosts() {
-        return Collections.unmodifiableSortedSet(hosts);
+        if (hosts == null) {
+            hosts = Collections.unmodifiableSortedSet(new TreeSet<>(timeline.hosts()));
+        }
+        return hosts;
     }
 
     List<InjectedFault> faults() {
