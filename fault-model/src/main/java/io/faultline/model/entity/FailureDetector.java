@@ -14,9 +14,7 @@ import io.faultline.model.detector.Tolerance;
 import io.faultline.model.detector.watch.Coordinator;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Suspects the peers whose heartbeats stop, declares them failed, and states these
@@ -28,7 +26,7 @@ public final class FailureDetector<T extends NodeEntity> {
 
     private final Incarnation owner;
     private final HeartbeatDetector rule;
-    private final Map<T, Watch> watches = new HashMap<>(); // sorted for any reader
+    private final PeerMap<Watch> watches = new PeerMap<>();
     private PeerTask<T> onFailure = _ -> {};
     private boolean readmits;
     private int quorumSize;
@@ -40,6 +38,7 @@ public final class FailureDetector<T extends NodeEntity> {
         Belief belief = Belief.HEALTHY;
         long lastHeard = now();
         boolean hasWaitedForInbox;
+        boolean isForgotten;
         long checkAt;
         Timer check;
 
@@ -135,7 +134,7 @@ public final class FailureDetector<T extends NodeEntity> {
     public void watch(T peer) {
         forget(peer);
         var watch = new Watch(peer);
-        watches.put(peer, watch);
+        watches.put(positionOf(peer), watch);
         owner.beliefs().expect(NodeEntity.hostOf(peer));
         admit(watch);
     }
@@ -155,8 +154,13 @@ public final class FailureDetector<T extends NodeEntity> {
     }
 
     private void forget(T peer) {
-        var watch = watches.remove(peer);
-        if (watch != null && watch.belief != Belief.FAILED) {
+        var watch = watchOf(peer);
+        if (watch == null) {
+            return;
+        }
+        watches.put(positionOf(peer), null);
+        watch.isForgotten = true;
+        if (watch.belief != Belief.FAILED) {
             watch.check.cancel();
             liveCount--;
         }
@@ -166,7 +170,7 @@ public final class FailureDetector<T extends NodeEntity> {
     ///
     /// @return false if the peer is not watched, or stays declared failed until [#watch] is called
     public boolean heard(T peer) {
-        var watch = watches.get(peer);
+        var watch = watchOf(peer);
         if (watch == null) {
             return false;
         }
@@ -193,13 +197,13 @@ public final class FailureDetector<T extends NodeEntity> {
 
     /// Whether a peer is watched, and not declared failed.
     public boolean isLive(T peer) {
-        var watch = watches.get(peer);
+        var watch = watchOf(peer);
         return watch != null && watch.belief != Belief.FAILED;
     }
 
     /// The peers that are [live][#isLive], in the order of the scenario.
     public List<T> live() {
-        return watches.values().stream()
+        return watches.values()
                 .filter(it -> it.belief != Belief.FAILED)
                 .map(it -> it.peer)
                 .sorted()
@@ -234,9 +238,7 @@ public final class FailureDetector<T extends NodeEntity> {
 
     /// @param due when the check was meant to run
     private void check(Watch watch, long due) {
-        if (watches.get(watch.peer) != watch
-                || watch.checkAt != due
-                || watch.belief == Belief.FAILED) {
+        if (watch.isForgotten || watch.checkAt != due || watch.belief == Belief.FAILED) {
             return; // It was cancelled while it waited for the busy entity.
         }
         long now = now();
@@ -264,6 +266,15 @@ public final class FailureDetector<T extends NodeEntity> {
         owner.beliefs().state(watch.peer, Belief.FAILED);
         stateQuorum();
         owner.loop().spawn("onFailure", () -> onFailure.run(watch.peer));
+    }
+
+    /// Null if the peer is not watched, or is null itself, as an unknown leader is.
+    private Watch watchOf(T peer) {
+        return peer == null ? null : watches.get(positionOf(peer));
+    }
+
+    private static int positionOf(NodeEntity peer) {
+        return NodeEntity.hostOf(peer).position();
     }
 
     private long now() {
