@@ -19,9 +19,12 @@ import java.util.function.Consumer;
 /// An event is a link of its bucket's list itself, so that moving it costs no memory; buckets hold
 /// no counts; widths are powers of two, so that finding a bucket is a shift. A bucket whose events
 /// all lie at one instant is not refined but sorted as it is, which costs nothing where they were
-/// posted in order. What is added behind the first events of the bottom goes into a heap beside it,
-/// so that no workload makes adding linear; such an event is linked to itself. The dead are dropped
-/// whenever they are moved, and swept out when they are more than half of all.
+/// posted in order. The dead are dropped whenever they are moved, and swept out when they are more
+/// than half of all.
+///
+/// A bucket that had few events may span a long time, and fill up when it is the bottom. Then all
+/// but its first instant becomes a new rung. Events that crowd at that instant go into a heap
+/// beside the bottom, so that no workload makes adding linear; such an event is linked to itself.
 ///
 /// Events that are posted one right after another for the same instant and priority are one
 /// [Series], and moved as one. When its turn comes, it is the *front*, from which events are taken
@@ -31,8 +34,15 @@ final class LadderEventList implements EventList {
     /// A bucket with more events is refined.
     private static final int SORTED_AT_ONCE = 48;
 
-    /// So many events of the bottom may be pushed aside for one that comes behind them. To move as
-    /// many references costs less than a heap, which is there so that it stays that way.
+    /// The bottom is split for an event that comes behind so many of its events.
+    private static final int SPLIT_BEHIND = 16;
+
+    /// A split does not know how many events will come. With so many buckets, [#MAX_RUNGS] splits
+    /// narrow all of virtual time down to nanoseconds.
+    private static final int BUCKETS_OF_SPLIT = 64;
+
+    /// Where a split is no help, so many events of the bottom may be pushed aside for one that
+    /// comes behind them. To move as many references costs less than a heap.
     private static final int INSERTED_IN_PLACE = 128;
 
     /// The place of an event in the bottom is looked for in steps of so many, and then of one.
@@ -61,6 +71,9 @@ final class LadderEventList implements EventList {
     private PostedEvent[] bottom = new PostedEvent[SORTED_AT_ONCE];
     private int bottomSize;
     private final HeapEventList beside = new HeapEventList();
+
+    /// No event beside the bottom is later.
+    private long besideMax;
 
     /// When the rungs and the top begin: what is due earlier belongs to the bottom or the front.
     private long bottomEnd;
@@ -214,6 +227,12 @@ final class LadderEventList implements EventList {
             addToFront(event);
             return;
         }
+        if (bottomSize >= SPLIT_BEHIND
+                && isBefore(bottom[bottomSize - SPLIT_BEHIND], event)
+                && splitBefore(event.time)) {
+            rungs.get(depth - 1).add(placed(event));
+            return;
+        }
         int at = bottomSize;
         int limit = Math.max(0, bottomSize - INSERTED_IN_PLACE);
         while (at - STRIDE >= limit && isBefore(bottom[at - STRIDE], event)) {
@@ -225,10 +244,33 @@ final class LadderEventList implements EventList {
         if (at == limit && at > 0 && isBefore(bottom[at - 1], event)) {
             size--;
             event.next = event;
+            besideMax = Math.max(besideMax, event.time);
             beside.add(event);
             return;
         }
         insert(at, event);
+    }
+
+    /// Makes a new rung of the bottom, but for its first instant.
+    ///
+    /// @return false, having done nothing, if no such rung can cover the time
+    private boolean splitBefore(long time) {
+        long lastKept = Math.max(bottom[bottomSize - 1].time, besideMax);
+        if (time <= lastKept || depth == MAX_RUNGS) {
+            return false;
+        }
+        var rung = newRung(lastKept + 1, bottomEnd, BUCKETS_OF_SPLIT);
+        bottomEnd = lastKept + 1;
+        int moved = 0;
+        while (bottom[moved].time > lastKept) {
+            rung.add(bottom[moved++]);
+        }
+        if (moved > 0) {
+            System.arraycopy(bottom, moved, bottom, 0, bottomSize - moved);
+            Arrays.fill(bottom, bottomSize - moved, bottomSize, null);
+            bottomSize -= moved;
+        }
+        return true;
     }
 
     private void insert(int at, PostedEvent event) {
@@ -374,19 +416,14 @@ final class LadderEventList implements EventList {
     /// @return whether it is in the bottom now; else it became a rung, or all of it was dead
     private boolean refine(PostedEvent bucket) {
         int count = 0;
-        for (var event = bucket; event != null; event = event.next) {
-            count++;
-        }
-        if (count <= SORTED_AT_ONCE || depth == MAX_RUNGS) {
-            return sort(bucket, count);
-        }
         long min = Long.MAX_VALUE;
         long max = 0;
         for (var event = bucket; event != null; event = event.next) {
+            count++;
             min = Math.min(min, event.time);
             max = Math.max(max, event.time);
         }
-        if (min == max) {
+        if (count <= SORTED_AT_ONCE || min == max || depth == MAX_RUNGS) {
             return sort(bucket, count);
         }
         long end = rungs.get(depth - 1).nextStart;
@@ -412,12 +449,17 @@ final class LadderEventList implements EventList {
         return false;
     }
 
-    private void spread(PostedEvent events, int count, long start, long end) {
+    private Rung newRung(long start, long end, int buckets) {
         if (depth == rungs.size()) {
             rungs.add(new Rung());
         }
         var rung = rungs.get(depth++);
-        rung.reset(start, end, count >> EVENTS_PER_BUCKET_BITS);
+        rung.reset(start, end, buckets);
+        return rung;
+    }
+
+    private void spread(PostedEvent events, int count, long start, long end) {
+        var rung = newRung(start, end, count >> EVENTS_PER_BUCKET_BITS);
         for (var event = events; event != null; ) {
             var next = event.next;
             if (event.isCancelled()) {
@@ -598,6 +640,12 @@ final class LadderEventList implements EventList {
     /// The number of events that take up room, the dead included.
     int resident() {
         return size + beside.resident();
+    }
+
+    /// The number of events and series that are kept in order, so that adding may compare with
+    /// them.
+    int ordered() {
+        return bottomSize + beside.resident();
     }
 
     @Override

@@ -9,12 +9,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -187,6 +191,57 @@ class EventListTest {
         }
     }
 
+    @ParameterizedTest(name = "an event at {0} ns, and {1} faults before it")
+    @CsvSource({"40000000000, 0", "40000000000, 100", "9223372036854775806, 0"})
+    void eventsThatArePlannedFarAheadDoNotMakeTheLadderKeepTheOthersInOrder(long end, int faults) {
+        var random = new RandomStreams(9).stream("far ahead");
+        var list = new LadderEventList();
+        var reference = new PriorityQueue<PostedEvent>(ORDER);
+        long sequence = 0;
+        post(list, reference, event(0, random, sequence++));
+        for (int i = 0; i <= faults; i++) {
+            post(list, reference, event(end / (faults + 1) * (i + 1), random, sequence++));
+        }
+        int mostOrdered = 0;
+        for (int step = 0; step < 20_000; step++) {
+            var taken = list.poll(Long.MAX_VALUE);
+            assertThat(taken).isSameAs(reference.poll());
+            for (int posts = reference.size() < 5_000 ? 2 : 1; posts > 0; posts--) {
+                long time = taken.time + Increments.EXPONENTIAL.draw(random);
+                post(list, reference, event(time, random, sequence++));
+            }
+            mostOrdered = Math.max(mostOrdered, list.ordered());
+        }
+        assertThat(mostOrdered).isLessThan(100);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eventsThatArePostedInBurstsComeInOrder(Increments increments) {
+        var random = new RandomStreams(10).stream(increments.name());
+        for (int run = 0; run < 20; run++) {
+            var list = new LadderEventList();
+            var reference = new TreeSet<>(ORDER);
+            long sequence = 0;
+            post(list, reference, event(0, random, sequence++));
+            post(list, reference, event(Long.MAX_VALUE - 1, random, sequence++));
+            for (int step = 0; step < 1_000 && reference.size() > 1; step++) {
+                var taken = list.poll(Long.MAX_VALUE);
+                assertThat(taken).isSameAs(reference.pollFirst());
+                for (int posts = step % 250 == 0 ? 300 : 1; posts > 0; posts--) {
+                    var event = event(taken.time + increments.draw(random), random, sequence++);
+                    post(list, reference, event);
+                    if (random.nextBoolean(0.2)) {
+                        event.cause = PostedEvent.CANCELLED;
+                        list.cancelled(event);
+                        reference.remove(event);
+                    }
+                }
+                assertThat(list.size()).isEqualTo(reference.size());
+            }
+        }
+    }
+
     private static int resident(EventList list) {
         return switch (list) {
             case HeapEventList heap -> heap.resident();
@@ -194,8 +249,7 @@ class EventListTest {
         };
     }
 
-    private static void post(
-            EventList list, PriorityQueue<PostedEvent> reference, PostedEvent event) {
+    private static void post(EventList list, Collection<PostedEvent> reference, PostedEvent event) {
         list.add(event);
         reference.add(event);
     }
