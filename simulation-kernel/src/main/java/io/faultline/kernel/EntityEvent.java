@@ -4,9 +4,7 @@ package io.faultline.kernel;
 /// weaver generates one subclass for each such method.
 public abstract class EntityEvent extends PostedEvent {
 
-    /// Stored here and not in the subclass, so that the event queue reads it without a virtual
-    /// call.
-    final Object receiver;
+    private final Object receiver;
 
     protected EntityEvent(Object entity) {
         receiver = entity;

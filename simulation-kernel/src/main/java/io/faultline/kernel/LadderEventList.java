@@ -26,9 +26,10 @@ import java.util.function.Consumer;
 /// but its first instant becomes a new rung. Events that crowd at that instant go into a heap
 /// beside the bottom, so that no workload makes adding linear; such an event is linked to itself.
 ///
-/// Events that are posted one right after another for the same instant and priority are one
-/// [Series], and moved as one. When its turn comes, it is the *front*, from which events are taken
-/// without a look at the rest; so is what is posted for the instant that runs and comes next.
+/// Events that are posted one after another, or in turn with others, for the same instant and
+/// priority are one [Series], and moved as one. When its turn comes, it is the *front*, from which
+/// events are taken without a look at the rest; so is what is posted for the instant that runs and
+/// comes next.
 final class LadderEventList implements EventList {
 
     /// A bucket with more events is refined.
@@ -50,9 +51,6 @@ final class LadderEventList implements EventList {
 
     /// Events for each bucket of a new rung, as a power of two.
     private static final int EVENTS_PER_BUCKET_BITS = 1;
-
-    /// With 6 a processor has room for more reads at once, and with 64 it waits for the events.
-    private static final int FETCHED_AT_ONCE = 16;
 
     private static final int MAX_BUCKETS = 1 << 20;
     private static final int MAX_RUNGS = 12;
@@ -82,13 +80,13 @@ final class LadderEventList implements EventList {
     private PostedEvent front;
     private PostedEvent frontEnd;
 
-    /// The event of the front at which more entities are [fetched][#fetch].
-    private PostedEvent unfetched;
+    // When the last two events that joined no series are due, as keys. A periodic timer that sends
+    // a message is every second event.
+    private long lastKey = -1;
+    private long keyBeforeLast = -1;
 
-    // What was added last beyond the bottom: when and at which priority it is due, and its series.
-    private long lastTime = -1;
-    private long lastPriority;
-    private Series lastSeries;
+    /// Takes every event of its instant and priority; null if no series does.
+    private Series openSeries;
 
     private int size; // the dead included, but for those beside the bottom
     private int dead;
@@ -173,8 +171,8 @@ final class LadderEventList implements EventList {
     public void add(PostedEvent event) {
         size++;
         long time = event.time;
-        if (lastSeries != null && isDueAsLast(event)) {
-            lastSeries.append(event);
+        if (openSeries != null && isDueTogether(event, openSeries)) {
+            openSeries.append(event);
             return;
         }
         if (time < bottomEnd) {
@@ -197,22 +195,28 @@ final class LadderEventList implements EventList {
         rungs.get(i).add(placed(event));
     }
 
-    /// Whether an event has the instant and the priority of what was added last.
-    private boolean isDueAsLast(PostedEvent event) {
-        return (event.time ^ lastTime | event.order & Simulation.PRIORITY_MASK ^ lastPriority) == 0;
+    /// Whether two events have the same instant and priority.
+    private static boolean isDueTogether(PostedEvent a, PostedEvent b) {
+        return (a.time ^ b.time | (a.order ^ b.order) & Simulation.PRIORITY_MASK) == 0;
     }
 
     /// What has to be put in place for an event that continues no series: the event itself, or, if
-    /// it is the second of a kind, a series that begins with it.
+    /// it is the second of a kind, a series that begins with it. Keys that are equal by chance cost
+    /// only a needless series.
     private PostedEvent placed(PostedEvent event) {
-        if (isDueAsLast(event)) {
-            lastSeries = new Series(event);
-            return lastSeries;
+        long key = event.time ^ event.order & Simulation.PRIORITY_MASK;
+        if ((key == lastKey || key == keyBeforeLast) && !followsOpenSeries(event)) {
+            openSeries = new Series(event);
+            return openSeries;
         }
-        lastTime = event.time;
-        lastPriority = event.order & Simulation.PRIORITY_MASK;
-        lastSeries = null;
+        keyBeforeLast = lastKey;
+        lastKey = key;
         return event;
+    }
+
+    /// Such an event begins no series. Where two instants alternate, each would close the other's.
+    private boolean followsOpenSeries(PostedEvent event) {
+        return openSeries != null && openSeries.last.sequence() + 1 == event.sequence();
     }
 
     /// Adds an event that is due before the rungs begin.
@@ -287,8 +291,7 @@ final class LadderEventList implements EventList {
         if (front == null) {
             front = event;
             frontEnd = event;
-        } else if (event.time == front.time
-                && ((event.order ^ front.order) & Simulation.PRIORITY_MASK) == 0) {
+        } else if (isDueTogether(event, front)) {
             frontEnd.next = event;
             frontEnd = event;
         } else {
@@ -305,28 +308,10 @@ final class LadderEventList implements EventList {
         if (event.time > end) {
             return null;
         }
-        if (event == unfetched) {
-            fetch();
-        }
         front = event.next;
         event.next = null;
         size--;
         return event;
-    }
-
-    /// Reads the entities of the next events of the front. Those of a large model are not in the
-    /// caches. A processor waits for all of these reads at once, but would wait for each entity
-    /// alone if its event were the first to read it.
-    private void fetch() {
-        var event = unfetched;
-        for (int i = 0; i < FETCHED_AT_ONCE && event != null; i++) {
-            // Java has no instruction to prefetch, and leaves out a read that decides nothing.
-            if (event instanceof EntityEvent call && call.receiver instanceof Series) {
-                throw new AssertionError("a series is no entity");
-            }
-            event = event.next;
-        }
-        unfetched = event;
     }
 
     /// As [#poll], where no event is known to be next and alive.
@@ -352,12 +337,11 @@ final class LadderEventList implements EventList {
             }
             bottom[--bottomSize] = null;
             if (first instanceof Series series) {
-                if (series == lastSeries) {
-                    lastSeries = null;
+                if (series == openSeries) {
+                    openSeries = null;
                 }
                 front = series.first;
                 frontEnd = series.last;
-                unfetched = front;
             } else {
                 size--;
                 if (!first.isCancelled()) {
@@ -564,7 +548,7 @@ final class LadderEventList implements EventList {
     }
 
     private void sweep() {
-        lastSeries = null; // It may be gone afterwards.
+        openSeries = null; // It may be gone afterwards.
         front = alive(front);
         frontEnd = lastOf(front);
         top = alive(top);

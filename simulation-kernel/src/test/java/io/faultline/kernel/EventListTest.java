@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -239,6 +240,27 @@ class EventListTest {
                 }
                 assertThat(list.size()).isEqualTo(reference.size());
             }
+        }
+    }
+
+    @ParameterizedTest(name = "messages at {0} instants")
+    @ValueSource(ints = {1, 999})
+    void timersOfOneInstantThatArePostedInTurnWithMessagesAreNotSortedOneByOne(int instants) {
+        var list = new LadderEventList();
+        var timers = new ArrayList<PostedEvent>();
+        for (int i = 0; i < 2_000; i++) {
+            var event = new Numbered();
+            boolean isTimer = i % 2 == 0;
+            event.time = isTimer ? 1_000 : 2_000 + i % instants;
+            event.order = i;
+            list.add(event);
+            if (isTimer) {
+                timers.add(event);
+            }
+        }
+        for (var timer : timers) {
+            assertThat(list.poll(Long.MAX_VALUE)).isSameAs(timer);
+            assertThat(list.ordered()).isLessThan(100);
         }
     }
 
