@@ -19,20 +19,31 @@ import java.util.function.Consumer;
 /// An event is a link of its bucket's list itself, so that moving it costs no memory; buckets hold
 /// no counts; widths are powers of two, so that finding a bucket is a shift. A bucket whose events
 /// all lie at one instant is not refined but sorted as it is, which costs nothing where they were
-/// posted in order. What is added behind the first events of the bottom goes into a heap beside it,
-/// so that no workload makes adding linear; such an event is linked to itself. The dead are dropped
-/// whenever they are moved, and swept out when they are more than half of all.
+/// posted in order. The dead are dropped whenever they are moved, and swept out when they are more
+/// than half of all.
 ///
-/// Events that are posted one right after another for the same instant and priority are one
-/// [Series], and moved as one. When its turn comes, it is the *front*, from which events are taken
-/// without a look at the rest; so is what is posted for the instant that runs and comes next.
+/// A bucket that had few events may span a long time, and fill up when it is the bottom. Then all
+/// but its first instant becomes a new rung. Events that crowd at that instant go into a heap
+/// beside the bottom, so that no workload makes adding linear; such an event is linked to itself.
+///
+/// Events that are posted one after another, or in turn with others, for the same instant and
+/// priority are one [Series], and moved as one. When its turn comes, it is the *front*, from which
+/// events are taken without a look at the rest; so is what is posted for the instant that runs and
+/// comes next.
 final class LadderEventList implements EventList {
 
     /// A bucket with more events is refined.
     private static final int SORTED_AT_ONCE = 48;
 
-    /// So many events of the bottom may be pushed aside for one that comes behind them. To move as
-    /// many references costs less than a heap, which is there so that it stays that way.
+    /// The bottom is split for an event that comes behind so many of its events.
+    private static final int SPLIT_BEHIND = 16;
+
+    /// A split does not know how many events will come. With so many buckets, [#MAX_RUNGS] splits
+    /// narrow all of virtual time down to nanoseconds.
+    private static final int BUCKETS_OF_SPLIT = 64;
+
+    /// Where a split is no help, so many events of the bottom may be pushed aside for one that
+    /// comes behind them. To move as many references costs less than a heap.
     private static final int INSERTED_IN_PLACE = 128;
 
     /// The place of an event in the bottom is looked for in steps of so many, and then of one.
@@ -40,9 +51,6 @@ final class LadderEventList implements EventList {
 
     /// Events for each bucket of a new rung, as a power of two.
     private static final int EVENTS_PER_BUCKET_BITS = 1;
-
-    /// With 6 a processor has room for more reads at once, and with 64 it waits for the events.
-    private static final int FETCHED_AT_ONCE = 16;
 
     private static final int MAX_BUCKETS = 1 << 20;
     private static final int MAX_RUNGS = 12;
@@ -62,6 +70,9 @@ final class LadderEventList implements EventList {
     private int bottomSize;
     private final HeapEventList beside = new HeapEventList();
 
+    /// No event beside the bottom is later.
+    private long besideMax;
+
     /// When the rungs and the top begin: what is due earlier belongs to the bottom or the front.
     private long bottomEnd;
 
@@ -69,13 +80,13 @@ final class LadderEventList implements EventList {
     private PostedEvent front;
     private PostedEvent frontEnd;
 
-    /// The event of the front at which more entities are [fetched][#fetch].
-    private PostedEvent unfetched;
+    // When the last two events that joined no series are due, as keys. A periodic timer that sends
+    // a message is every second event.
+    private long lastKey = -1;
+    private long keyBeforeLast = -1;
 
-    // What was added last beyond the bottom: when and at which priority it is due, and its series.
-    private long lastTime = -1;
-    private long lastPriority;
-    private Series lastSeries;
+    /// Takes every event of its instant and priority; null if no series does.
+    private Series openSeries;
 
     private int size; // the dead included, but for those beside the bottom
     private int dead;
@@ -160,8 +171,8 @@ final class LadderEventList implements EventList {
     public void add(PostedEvent event) {
         size++;
         long time = event.time;
-        if (lastSeries != null && isDueAsLast(event)) {
-            lastSeries.append(event);
+        if (openSeries != null && isDueTogether(event, openSeries)) {
+            openSeries.append(event);
             return;
         }
         if (time < bottomEnd) {
@@ -184,22 +195,28 @@ final class LadderEventList implements EventList {
         rungs.get(i).add(placed(event));
     }
 
-    /// Whether an event has the instant and the priority of what was added last.
-    private boolean isDueAsLast(PostedEvent event) {
-        return (event.time ^ lastTime | event.order & Simulation.PRIORITY_MASK ^ lastPriority) == 0;
+    /// Whether two events have the same instant and priority.
+    private static boolean isDueTogether(PostedEvent a, PostedEvent b) {
+        return (a.time ^ b.time | (a.order ^ b.order) & Simulation.PRIORITY_MASK) == 0;
     }
 
     /// What has to be put in place for an event that continues no series: the event itself, or, if
-    /// it is the second of a kind, a series that begins with it.
+    /// it is the second of a kind, a series that begins with it. Keys that are equal by chance cost
+    /// only a needless series.
     private PostedEvent placed(PostedEvent event) {
-        if (isDueAsLast(event)) {
-            lastSeries = new Series(event);
-            return lastSeries;
+        long key = event.time ^ event.order & Simulation.PRIORITY_MASK;
+        if ((key == lastKey || key == keyBeforeLast) && !followsOpenSeries(event)) {
+            openSeries = new Series(event);
+            return openSeries;
         }
-        lastTime = event.time;
-        lastPriority = event.order & Simulation.PRIORITY_MASK;
-        lastSeries = null;
+        keyBeforeLast = lastKey;
+        lastKey = key;
         return event;
+    }
+
+    /// Such an event begins no series. Where two instants alternate, each would close the other's.
+    private boolean followsOpenSeries(PostedEvent event) {
+        return openSeries != null && openSeries.last.sequence() + 1 == event.sequence();
     }
 
     /// Adds an event that is due before the rungs begin.
@@ -214,6 +231,12 @@ final class LadderEventList implements EventList {
             addToFront(event);
             return;
         }
+        if (bottomSize >= SPLIT_BEHIND
+                && isBefore(bottom[bottomSize - SPLIT_BEHIND], event)
+                && splitBefore(event.time)) {
+            rungs.get(depth - 1).add(placed(event));
+            return;
+        }
         int at = bottomSize;
         int limit = Math.max(0, bottomSize - INSERTED_IN_PLACE);
         while (at - STRIDE >= limit && isBefore(bottom[at - STRIDE], event)) {
@@ -225,10 +248,33 @@ final class LadderEventList implements EventList {
         if (at == limit && at > 0 && isBefore(bottom[at - 1], event)) {
             size--;
             event.next = event;
+            besideMax = Math.max(besideMax, event.time);
             beside.add(event);
             return;
         }
         insert(at, event);
+    }
+
+    /// Makes a new rung of the bottom, but for its first instant.
+    ///
+    /// @return false, having done nothing, if no such rung can cover the time
+    private boolean splitBefore(long time) {
+        long lastKept = Math.max(bottom[bottomSize - 1].time, besideMax);
+        if (time <= lastKept || depth == MAX_RUNGS) {
+            return false;
+        }
+        var rung = newRung(lastKept + 1, bottomEnd, BUCKETS_OF_SPLIT);
+        bottomEnd = lastKept + 1;
+        int moved = 0;
+        while (bottom[moved].time > lastKept) {
+            rung.add(bottom[moved++]);
+        }
+        if (moved > 0) {
+            System.arraycopy(bottom, moved, bottom, 0, bottomSize - moved);
+            Arrays.fill(bottom, bottomSize - moved, bottomSize, null);
+            bottomSize -= moved;
+        }
+        return true;
     }
 
     private void insert(int at, PostedEvent event) {
@@ -245,8 +291,7 @@ final class LadderEventList implements EventList {
         if (front == null) {
             front = event;
             frontEnd = event;
-        } else if (event.time == front.time
-                && ((event.order ^ front.order) & Simulation.PRIORITY_MASK) == 0) {
+        } else if (isDueTogether(event, front)) {
             frontEnd.next = event;
             frontEnd = event;
         } else {
@@ -263,28 +308,10 @@ final class LadderEventList implements EventList {
         if (event.time > end) {
             return null;
         }
-        if (event == unfetched) {
-            fetch();
-        }
         front = event.next;
         event.next = null;
         size--;
         return event;
-    }
-
-    /// Reads the entities of the next events of the front. Those of a large model are not in the
-    /// caches. A processor waits for all of these reads at once, but would wait for each entity
-    /// alone if its event were the first to read it.
-    private void fetch() {
-        var event = unfetched;
-        for (int i = 0; i < FETCHED_AT_ONCE && event != null; i++) {
-            // Java has no instruction to prefetch, and leaves out a read that decides nothing.
-            if (event instanceof EntityEvent call && call.receiver instanceof Series) {
-                throw new AssertionError("a series is no entity");
-            }
-            event = event.next;
-        }
-        unfetched = event;
     }
 
     /// As [#poll], where no event is known to be next and alive.
@@ -310,12 +337,11 @@ final class LadderEventList implements EventList {
             }
             bottom[--bottomSize] = null;
             if (first instanceof Series series) {
-                if (series == lastSeries) {
-                    lastSeries = null;
+                if (series == openSeries) {
+                    openSeries = null;
                 }
                 front = series.first;
                 frontEnd = series.last;
-                unfetched = front;
             } else {
                 size--;
                 if (!first.isCancelled()) {
@@ -374,19 +400,14 @@ final class LadderEventList implements EventList {
     /// @return whether it is in the bottom now; else it became a rung, or all of it was dead
     private boolean refine(PostedEvent bucket) {
         int count = 0;
-        for (var event = bucket; event != null; event = event.next) {
-            count++;
-        }
-        if (count <= SORTED_AT_ONCE || depth == MAX_RUNGS) {
-            return sort(bucket, count);
-        }
         long min = Long.MAX_VALUE;
         long max = 0;
         for (var event = bucket; event != null; event = event.next) {
+            count++;
             min = Math.min(min, event.time);
             max = Math.max(max, event.time);
         }
-        if (min == max) {
+        if (count <= SORTED_AT_ONCE || min == max || depth == MAX_RUNGS) {
             return sort(bucket, count);
         }
         long end = rungs.get(depth - 1).nextStart;
@@ -412,12 +433,17 @@ final class LadderEventList implements EventList {
         return false;
     }
 
-    private void spread(PostedEvent events, int count, long start, long end) {
+    private Rung newRung(long start, long end, int buckets) {
         if (depth == rungs.size()) {
             rungs.add(new Rung());
         }
         var rung = rungs.get(depth++);
-        rung.reset(start, end, count >> EVENTS_PER_BUCKET_BITS);
+        rung.reset(start, end, buckets);
+        return rung;
+    }
+
+    private void spread(PostedEvent events, int count, long start, long end) {
+        var rung = newRung(start, end, count >> EVENTS_PER_BUCKET_BITS);
         for (var event = events; event != null; ) {
             var next = event.next;
             if (event.isCancelled()) {
@@ -522,7 +548,7 @@ final class LadderEventList implements EventList {
     }
 
     private void sweep() {
-        lastSeries = null; // It may be gone afterwards.
+        openSeries = null; // It may be gone afterwards.
         front = alive(front);
         frontEnd = lastOf(front);
         top = alive(top);
@@ -598,6 +624,12 @@ final class LadderEventList implements EventList {
     /// The number of events that take up room, the dead included.
     int resident() {
         return size + beside.resident();
+    }
+
+    /// The number of events and series that are kept in order, so that adding may compare with
+    /// them.
+    int ordered() {
+        return bottomSize + beside.resident();
     }
 
     @Override

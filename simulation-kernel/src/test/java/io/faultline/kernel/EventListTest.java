@@ -9,12 +9,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -187,6 +192,78 @@ class EventListTest {
         }
     }
 
+    @ParameterizedTest(name = "an event at {0} ns, and {1} faults before it")
+    @CsvSource({"40000000000, 0", "40000000000, 100", "9223372036854775806, 0"})
+    void eventsThatArePlannedFarAheadDoNotMakeTheLadderKeepTheOthersInOrder(long end, int faults) {
+        var random = new RandomStreams(9).stream("far ahead");
+        var list = new LadderEventList();
+        var reference = new PriorityQueue<PostedEvent>(ORDER);
+        long sequence = 0;
+        post(list, reference, event(0, random, sequence++));
+        for (int i = 0; i <= faults; i++) {
+            post(list, reference, event(end / (faults + 1) * (i + 1), random, sequence++));
+        }
+        int mostOrdered = 0;
+        for (int step = 0; step < 20_000; step++) {
+            var taken = list.poll(Long.MAX_VALUE);
+            assertThat(taken).isSameAs(reference.poll());
+            for (int posts = reference.size() < 5_000 ? 2 : 1; posts > 0; posts--) {
+                long time = taken.time + Increments.EXPONENTIAL.draw(random);
+                post(list, reference, event(time, random, sequence++));
+            }
+            mostOrdered = Math.max(mostOrdered, list.ordered());
+        }
+        assertThat(mostOrdered).isLessThan(100);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eventsThatArePostedInBurstsComeInOrder(Increments increments) {
+        var random = new RandomStreams(10).stream(increments.name());
+        for (int run = 0; run < 20; run++) {
+            var list = new LadderEventList();
+            var reference = new TreeSet<>(ORDER);
+            long sequence = 0;
+            post(list, reference, event(0, random, sequence++));
+            post(list, reference, event(Long.MAX_VALUE - 1, random, sequence++));
+            for (int step = 0; step < 1_000 && reference.size() > 1; step++) {
+                var taken = list.poll(Long.MAX_VALUE);
+                assertThat(taken).isSameAs(reference.pollFirst());
+                for (int posts = step % 250 == 0 ? 300 : 1; posts > 0; posts--) {
+                    var event = event(taken.time + increments.draw(random), random, sequence++);
+                    post(list, reference, event);
+                    if (random.nextBoolean(0.2)) {
+                        event.cause = PostedEvent.CANCELLED;
+                        list.cancelled(event);
+                        reference.remove(event);
+                    }
+                }
+                assertThat(list.size()).isEqualTo(reference.size());
+            }
+        }
+    }
+
+    @ParameterizedTest(name = "messages at {0} instants")
+    @ValueSource(ints = {1, 999})
+    void timersOfOneInstantThatArePostedInTurnWithMessagesAreNotSortedOneByOne(int instants) {
+        var list = new LadderEventList();
+        var timers = new ArrayList<PostedEvent>();
+        for (int i = 0; i < 2_000; i++) {
+            var event = new Numbered();
+            boolean isTimer = i % 2 == 0;
+            event.time = isTimer ? 1_000 : 2_000 + i % instants;
+            event.order = i;
+            list.add(event);
+            if (isTimer) {
+                timers.add(event);
+            }
+        }
+        for (var timer : timers) {
+            assertThat(list.poll(Long.MAX_VALUE)).isSameAs(timer);
+            assertThat(list.ordered()).isLessThan(100);
+        }
+    }
+
     private static int resident(EventList list) {
         return switch (list) {
             case HeapEventList heap -> heap.resident();
@@ -194,8 +271,7 @@ class EventListTest {
         };
     }
 
-    private static void post(
-            EventList list, PriorityQueue<PostedEvent> reference, PostedEvent event) {
+    private static void post(EventList list, Collection<PostedEvent> reference, PostedEvent event) {
         list.add(event);
         reference.add(event);
     }
