@@ -3,9 +3,13 @@ package io.faultline.report.impact;
 import io.faultline.model.Kind;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.metric.Measurement;
+import io.faultline.report.metric.MeasurementSum;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.text.Quantity;
 
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,6 +89,57 @@ record FaultDistribution(
 
     static <T> Samples mergeComponent(List<T> all, Function<T, Measurement> part) {
         return (Samples) Measurement.merge(all.stream().map(part).toList());
+    }
+
+    void writeTo(DataOutput out) throws IOException {
+        out.writeUTF(target);
+        out.writeInt(timeToServiceBack.size());
+        for (var way : timeToServiceBack.entrySet()) {
+            out.writeUTF(way.getKey().name());
+            MeasurementSum.write(way.getValue(), out);
+        }
+        for (var samples :
+                List.of(
+                        detectionTimes,
+                        unavailableShards,
+                        longestOutage,
+                        longestLeaderless,
+                        failedRequests)) {
+            MeasurementSum.write(samples, out);
+        }
+        out.writeLong(lossCount);
+        out.writeLong(dataLoss.buckets());
+        out.writeLong(dataLoss.keys());
+        out.writeLong(dataLoss.acknowledged());
+        out.writeLong(dataLoss.writes().toNanos());
+        out.writeLong(dataLoss.work().toNanos());
+    }
+
+    static FaultDistribution readFrom(DataInput in) throws IOException {
+        var target = in.readUTF();
+        var back = new EnumMap<ServiceBack, Samples>(ServiceBack.class);
+        for (int left = in.readInt(); left > 0; left--) {
+            back.put(ServiceBack.valueOf(in.readUTF()), readSamples(in));
+        }
+        return new FaultDistribution(
+                target,
+                readSamples(in),
+                back,
+                readSamples(in),
+                readSamples(in),
+                readSamples(in),
+                readSamples(in),
+                in.readLong(),
+                new DataLoss(
+                        in.readLong(),
+                        in.readLong(),
+                        in.readLong(),
+                        Duration.ofNanos(in.readLong()),
+                        Duration.ofNanos(in.readLong())));
+    }
+
+    static Samples readSamples(DataInput in) throws IOException {
+        return (Samples) MeasurementSum.read(in);
     }
 
     private long sampleCount() {

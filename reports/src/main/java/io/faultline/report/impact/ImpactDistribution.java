@@ -4,9 +4,13 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.faultline.report.json.JsonObject;
+import io.faultline.report.metric.MeasurementSum;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.text.Quantity;
 
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -132,6 +136,39 @@ public final class ImpactDistribution {
 
     private static long sum(List<ImpactDistribution> parts, ToLongFunction<Counts> count) {
         return parts.stream().map(it -> it.counts).mapToLong(count).sum();
+    }
+
+    /// Writes it whole, so that further runs can be merged with it later.
+    public void writeTo(DataOutput out) throws IOException {
+        out.writeInt(faults.size());
+        for (var row : faults.entrySet()) {
+            out.writeInt(row.getKey().fault);
+            out.writeUTF(row.getKey().kind);
+            row.getValue().writeTo(out);
+        }
+        MeasurementSum.write(unavailability, out);
+        MeasurementSum.write(longestOutage, out);
+        out.writeLong(worst.outageNanos);
+        out.writeLong(worst.seed);
+        out.writeLong(worst.sloNanos);
+        out.writeLong(counts.runsExceedingSlo);
+        out.writeLong(counts.runsWithLoss);
+        out.writeLong(counts.requests);
+        out.writeLong(counts.failedRequests);
+    }
+
+    /// Reads what [#writeTo] has written.
+    public static ImpactDistribution readFrom(DataInput in) throws IOException {
+        var faults = new TreeMap<Key, FaultDistribution>();
+        for (int left = in.readInt(); left > 0; left--) {
+            faults.put(new Key(in.readInt(), in.readUTF()), FaultDistribution.readFrom(in));
+        }
+        return new ImpactDistribution(
+                faults,
+                FaultDistribution.readSamples(in),
+                FaultDistribution.readSamples(in),
+                new Worst(in.readLong(), in.readLong(), in.readLong()),
+                new Counts(in.readLong(), in.readLong(), in.readLong(), in.readLong()));
     }
 
     /// How many runs it covers.

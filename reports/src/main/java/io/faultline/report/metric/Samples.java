@@ -108,6 +108,8 @@ public final class Samples implements Measurement {
         }
         steps = null;
         spill();
+        // It grows as for a single sample, so its range does not depend on the order of merging.
+        histogram.recordValueWithCount(other.max, 0);
         histogram.add(other.histogram);
         count += other.count;
         min = Math.min(min, other.min);
@@ -351,8 +353,11 @@ public final class Samples implements Measurement {
         if (count == 0) {
             throw new IllegalStateException("a percentile requires at least one sample");
         }
-        if (histogram != null && percent == 0) {
+        if (percent == 0) {
             return min;
+        }
+        if (percent == 100) {
+            return max;
         }
         // 99.9 % of 1000 is 999, and not the 999.0000000000001 of floating point. The rank in a
         // histogram is rounded as HdrHistogram does it, so that its tools give the same figures.

@@ -1,9 +1,8 @@
 package io.faultline.scenario.campaign;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Iterator;
-import java.util.Map;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -19,17 +18,18 @@ import java.util.function.Supplier;
 /// makes it vary.
 public final class Campaign {
 
-    /// The maximum number of out-of-order records kept in memory; the rest are reread from the log.
-    private static final int MAX_BUFFERED_RECORDS = 1000;
+    /// Out-of-order records may fill a sixteenth of the heap; the rest are reread from the log.
+    private static final long MAX_BUFFERED_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
     private final Planner planner;
     private final RunLog log;
     private final Engine engine;
     private final Optional<Duration> timeBudget;
     private final long startNanos = System.nanoTime();
-    private final Map<RunLog.Key, RunRecord> bufferedRecords = new HashMap<>();
+    private final RecordBuffer buffer;
     private Round round;
     private long executedRuns;
+    private boolean isInterrupted;
     private Consumer<RunRecord> observer = _ -> {};
     private Optional<Ending> stopReason = Optional.empty();
 
@@ -65,6 +65,16 @@ public final class Campaign {
     /// @param engine executes the runs
     /// @param timeBudget the wall-clock time after which no more runs are started
     public Campaign(Planner planner, RunLog log, Engine engine, Optional<Duration> timeBudget) {
+        this(planner, log, engine, timeBudget, new RecordBuffer(MAX_BUFFERED_BYTES));
+    }
+
+    Campaign(
+            Planner planner,
+            RunLog log,
+            Engine engine,
+            Optional<Duration> timeBudget,
+            RecordBuffer buffer) {
+        this.buffer = buffer;
         this.planner = planner;
         this.log = log;
         this.engine = engine;
@@ -86,13 +96,28 @@ public final class Campaign {
             engine.run(now.get(), this::onRecord);
             abandonRound(now.get());
         }
+        var repetitions = lastRepetitions();
+        if (repetitions.hasNext()) {
+            engine.run(repetitions, this::onRecord);
+        }
         return stopReason().orElseThrow();
     }
 
     /// Aborts the runs in progress and starts no more. May be called from any thread.
     public void interrupt() {
-        end(Ending.INTERRUPTED);
+        startNoMoreRuns();
         engine.interrupt();
+    }
+
+    private synchronized void startNoMoreRuns() {
+        isInterrupted = true;
+        end(Ending.INTERRUPTED);
+    }
+
+    /// A round without new runs.
+    private synchronized Round lastRepetitions() {
+        planner.onLastResult();
+        return new Round(List.of());
     }
 
     /// Returns why the campaign ended; empty while it continues.
@@ -116,20 +141,47 @@ public final class Campaign {
 
     /// An engine that returns without finishing the round was interrupted externally.
     private synchronized void abandonRound(Round left) {
-        if (left == round) {
-            end(Ending.INTERRUPTED);
+        if (left == round && stopReason.isEmpty()) {
+            startNoMoreRuns();
         }
     }
 
     private void onRecord(RunRecord record) {
-        log.append(record);
+        if (log.has(record.cell(), record.seed())) {
+            onRepetition(record);
+            return;
+        }
+        // Once it is in the log, another thread may deliver it.
+        keepUntilDue(record);
+        log.append(planner.toLog(record));
         synchronized (this) {
             executedRuns++;
             observer.accept(record);
-            if (bufferedRecords.size() < MAX_BUFFERED_RECORDS) {
-                bufferedRecords.put(RunLog.Key.of(record), record);
-            }
             deliverResults();
+        }
+    }
+
+    private synchronized void keepUntilDue(RunRecord record) {
+        var key = RunLog.Key.of(record);
+        if (!buffer.isFull()
+                || round.nextUndelivered().map(RunLog.Key::of).equals(Optional.of(key))) {
+            buffer.add(record);
+        }
+    }
+
+    /// A repetition with other events, as by another version, says nothing about the logged run.
+    private void onRepetition(RunRecord repetition) {
+        var logged = readRecord(RunLog.Key.of(repetition));
+        if (!logged.fingerprint().equals(repetition.fingerprint())) {
+            return;
+        }
+        var whole = logged.withMeasurementsOf(repetition);
+        var line = planner.toLog(whole);
+        if (logged.lacksMeasurements() && !line.lacksMeasurements()) {
+            log.replace(line);
+        }
+        synchronized (this) {
+            planner.onRepeated(whole);
         }
     }
 
@@ -141,12 +193,16 @@ public final class Campaign {
                 beginRound();
                 continue;
             }
-            var key = new RunLog.Key(due.get().cell(), due.get().seed());
-            var record = bufferedRecords.remove(key);
-            if (record == null && !log.has(key.cell(), key.seed())) {
+            var key = RunLog.Key.of(due.get());
+            if (!log.has(key.cell(), key.seed())) {
                 return;
             }
-            planner.onResult(() -> record == null ? readRecord(key) : record).ifPresent(this::end);
+            var whole = buffer.remove(key);
+            var ending =
+                    whole.isPresent()
+                            ? planner.onWholeResult(whole.get())
+                            : planner.onResult(() -> readRecord(key));
+            ending.ifPresent(this::end);
             round.markDelivered();
         }
     }
@@ -163,10 +219,15 @@ public final class Campaign {
     }
 
     private boolean isOver() {
-        timeBudget
-                .filter(time -> System.nanoTime() - startNanos >= time.toNanos())
-                .ifPresent(_ -> end(Ending.BUDGET));
+        if (isBudgetSpent()) {
+            end(Ending.BUDGET);
+        }
         return stopReason.isPresent();
+    }
+
+    private boolean isBudgetSpent() {
+        return timeBudget.isPresent()
+                && System.nanoTime() - startNanos >= timeBudget.get().toNanos();
     }
 
     private synchronized void end(Ending why) {
@@ -176,7 +237,8 @@ public final class Campaign {
         }
     }
 
-    /// Two cursors over a round's tasks: the next to execute, and the next whose result is due.
+    /// Two cursors over a round's tasks: the next to execute, and the next whose result is due. The
+    /// planner's repetitions are executed first.
     private final class Round implements Iterator<Task> {
         private final Iterator<Task> tasksToRun;
         private final Iterator<Task> toDeliver;
@@ -203,10 +265,14 @@ public final class Campaign {
         @Override
         public boolean hasNext() {
             synchronized (Campaign.this) {
-                if (isOver()) {
+                boolean isOver = isOver();
+                if (isInterrupted || isBudgetSpent()) {
                     return false;
                 }
-                while (next == null && tasksToRun.hasNext()) {
+                if (next == null) {
+                    next = planner.nextRepetition().orElse(null);
+                }
+                while (next == null && !isOver && tasksToRun.hasNext()) {
                     var task = tasksToRun.next();
                     if (!log.has(task.cell(), task.seed())) {
                         next = task;

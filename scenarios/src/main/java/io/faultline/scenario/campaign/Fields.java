@@ -52,7 +52,8 @@ public record Fields(SequencedMap<String, Object> values) {
         }
     }
 
-    private static Object value(JsonParser parser) {
+    /// The value that begins at the current token.
+    static Object value(JsonParser parser) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 var values = new LinkedHashMap<String, Object>();
@@ -128,13 +129,13 @@ public record Fields(SequencedMap<String, Object> values) {
         };
     }
 
-    private static Object constant(Class<?> type, String name) {
-        return Arrays.stream(type.getEnumConstants())
-                .filter(constant -> Kind.name((Enum<?>) constant).equals(name))
-                .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                "unknown " + type.getSimpleName() + ": " + name));
+    static Object constant(Class<?> type, String name) {
+        for (var constant : type.getEnumConstants()) {
+            if (Kind.name((Enum<?>) constant).equals(name)) {
+                return constant;
+            }
+        }
+        throw new IllegalArgumentException("unknown " + type.getSimpleName() + ": " + name);
     }
 
     public String text(String name) {

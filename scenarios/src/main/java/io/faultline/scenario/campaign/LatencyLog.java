@@ -6,8 +6,9 @@ import io.faultline.report.metric.Samples;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.SequencedMap;
 
 /// Writes `latencies.hlog`, an HdrHistogram log with one histogram per latency metric, merged over
@@ -16,15 +17,34 @@ import java.util.SequencedMap;
 ///
 /// @param faultlineVersion the Faultline version
 /// @param samplesByTag the distributions
-public record LatencyLog(String faultlineVersion, SequencedMap<String, Samples> samplesByTag) {
+/// @param comments lines for the reader, such as which distributions are samples
+public record LatencyLog(
+        String faultlineVersion,
+        SequencedMap<String, Samples> samplesByTag,
+        List<String> comments) {
 
     public static final String NAME = "latencies.hlog";
 
     private static final double NANOS_PER_MILLI = 1e6;
 
     /// Creates the log of a search.
-    public static LatencyLog of(String version, SequencedMap<String, Measurement> measurements) {
-        return ofCells(version, new LinkedHashMap<>(Map.of("", measurements)));
+    ///
+    /// @param partial for each metric that covers only some of the runs, how many
+    public static LatencyLog of(
+            String version,
+            SequencedMap<String, Measurement> measurements,
+            SequencedMap<String, Long> partial,
+            long allRuns) {
+        var byTag = new LinkedHashMap<String, Samples>();
+        addLatencies(measurements, "", byTag);
+        var comments = new ArrayList<String>();
+        partial.forEach((name, runs) -> {
+            var tag = tag(name, "");
+            if (byTag.containsKey(tag)) {
+                comments.add("[%s covers %s of %s runs]".formatted(tag, runs, allRuns));
+            }
+        });
+        return new LatencyLog(version, byTag, comments);
     }
 
     /// Creates the log of a sweep.
@@ -34,7 +54,7 @@ public record LatencyLog(String faultlineVersion, SequencedMap<String, Samples> 
             String version, SequencedMap<String, SequencedMap<String, Measurement>> byCell) {
         var byTag = new LinkedHashMap<String, Samples>();
         byCell.forEach((cell, measurements) -> addLatencies(measurements, cell, byTag));
-        return new LatencyLog(version, byTag);
+        return new LatencyLog(version, byTag, List.of());
     }
 
     private static void addLatencies(
@@ -63,6 +83,7 @@ public record LatencyLog(String faultlineVersion, SequencedMap<String, Samples> 
                 out,
                 print -> {
                     var writer = HistogramLogs.begin(print, faultlineVersion);
+                    comments.forEach(writer::outputComment);
                     samplesByTag.forEach((tag, samples) -> {
                         var histogram = samples.histogram();
                         histogram.setTag(tag);

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /// The records of a campaign on disk, one on each line in the order in which they came, so that a
 /// program that is killed loses nothing but what it was about to write. What was written before the
@@ -31,22 +33,32 @@ public final class RunLog implements AutoCloseable {
     private static final int BLOCK = 1 << 16;
     private static final long SECOND = 1_000_000_000;
 
-    /// What every record begins with.
-    private static final String BEGIN = "{\"schemaVersion\":";
-
     private final Path file;
     private final FileChannel channel;
     private final LongSupplier nanoTime;
-    private final Map<Key, Long> offsets = new HashMap<>();
+    private final Map<Key, Place> places = new HashMap<>();
     private final Set<Key> provisional = new HashSet<>(); // of the records that it was opened with
     private Optional<DirectoryLock> folder = Optional.empty();
     private long end;
     private long forced;
 
+    /// Whether a run has a line that a later one supersedes.
+    private boolean hasSupersededLines;
+
+    /// Whether this program has added such a line.
+    private boolean hasReplaced;
+
+    /// Where a line is, without its end.
+    private record Place(long offset, int length) {}
+
     /// What a run is found by.
     record Key(int cell, long seed) {
         static Key of(RunRecord record) {
             return new Key(record.cell(), record.seed());
+        }
+
+        static Key of(Task task) {
+            return new Key(task.cell(), task.seed());
         }
     }
 
@@ -87,6 +99,19 @@ public final class RunLog implements AutoCloseable {
         }
     }
 
+    /// As [#open(Path)], but removes the records of runs that the machine ended, so that they are
+    /// run again.
+    public static RunLog resume(Path file) throws IOException {
+        var log = open(file);
+        if (log.provisional.isEmpty() && !log.hasSupersededLines) {
+            return log;
+        }
+        try (log) {
+            log.rewrite();
+        }
+        return open(file);
+    }
+
     /// Has it keep a folder as long as it is open.
     public RunLog with(DirectoryLock lock) {
         folder = Optional.of(lock);
@@ -97,36 +122,41 @@ public final class RunLog implements AutoCloseable {
     ///
     /// @throws DamagedResults if its record is
     public static Optional<RunRecord> find(Path file, long seed) throws IOException {
-        try (var lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+        try (var lines = lines(file)) {
             return lines.filter(line -> key(line).filter(key -> key.seed() == seed).isPresent())
                     .findFirst()
-                    .map(line -> line.getBytes(StandardCharsets.ISO_8859_1))
-                    .map(line -> record(file, new String(line, StandardCharsets.UTF_8)));
+                    .map(line -> record(file, line));
         }
     }
 
     /// Reads the complete records of a log that another process may be writing.
     public static void forEach(Path file, Consumer<RunRecord> reader) throws IOException {
-        try (var lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+        try (var lines = lines(file)) {
             lines.filter(line -> key(line).isPresent())
-                    .map(line ->
-                            new String(
-                                    line.getBytes(StandardCharsets.ISO_8859_1),
-                                    StandardCharsets.UTF_8))
                     .forEach(line -> reader.accept(record(file, line)));
         }
     }
 
     /// The seeds in a log that another process may be writing.
     public static Seeds seeds(Path file) throws IOException {
-        try (var lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+        try (var lines = lines(file)) {
             return Seeds.of(lines.flatMap(line -> key(line).stream()).map(Key::seed).toList());
         }
     }
 
-    private static RunRecord record(Path file, String line) {
+    /// Latin-1 keeps every byte, also of a line that is torn within a character.
+    private static Stream<byte[]> lines(Path file) throws IOException {
+        return Files.lines(file, StandardCharsets.ISO_8859_1)
+                .map(line -> line.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static Optional<Key> key(byte[] line) {
+        return RunLine.head(line).map(RunLine.Head::key);
+    }
+
+    private static RunRecord record(Path file, byte[] line) {
         try {
-            return RunRecord.ofJson(line);
+            return RunLine.read(line);
         } catch (IllegalArgumentException e) {
             throw new DamagedResults(file, e.getMessage());
         }
@@ -134,80 +164,82 @@ public final class RunLog implements AutoCloseable {
 
     /// How many records there are.
     public synchronized int size() {
-        return offsets.size();
+        return places.size();
     }
 
     /// How many records there are of the first cell with one of these seeds.
     public synchronized long size(Seeds seeds) {
-        return offsets.keySet().stream()
+        return places.keySet().stream()
                 .filter(key -> key.cell() == 0 && seeds.contains(key.seed()))
                 .count();
     }
 
     public synchronized boolean has(int cell, long seed) {
-        return offsets.containsKey(new Key(cell, seed));
+        return places.containsKey(new Key(cell, seed));
     }
 
     /// Adds a record; a second one of the same run is left out.
     public void append(RunRecord record) {
-        var line = (record.toJson() + "\n").getBytes(StandardCharsets.UTF_8);
-        append(Key.of(record), ByteBuffer.wrap(line));
+        appendIfAbsent(Key.of(record), RunLine.write(record));
+        forceIfDue();
     }
 
-    /// Removes the records of runs that the machine ended, so that they are run again.
-    public static void dropProvisional(Path file) throws IOException {
-        try (var log = open(file)) {
-            if (log.provisional.isEmpty()) {
-                return;
-            }
-            WholeFile.writeDurably(
-                    file,
-                    out -> {
-                        for (var run : log.places()) {
-                            out.write(log.line(run.getValue()));
-                            out.write('\n');
-                        }
-                    });
+    /// Supersedes the record of a run. Its former line is removed when the log is closed.
+    void replace(RunRecord record) {
+        var line = RunLine.write(record);
+        synchronized (this) {
+            write(Key.of(record), line);
+            hasReplaced = true;
         }
+        forceIfDue();
     }
 
     /// Adds the records of another log, but for runs that there are here, and those that the
     /// machine ended.
     public void append(RunLog other) {
-        for (var run : other.places()) {
-            var line = new ByteArrayOutputStream();
-            line.writeBytes(other.line(run.getValue()));
-            line.write('\n');
-            append(run.getKey(), ByteBuffer.wrap(line.toByteArray()));
+        for (var run : other.lastingPlaces()) {
+            appendIfAbsent(run.getKey(), other.line(run.getValue()));
+            forceIfDue();
         }
     }
 
     /// Where the records are that are not provisional, in their order.
-    private synchronized List<Map.Entry<Key, Long>> places() {
-        return offsets.entrySet().stream()
+    private synchronized List<Map.Entry<Key, Place>> lastingPlaces() {
+        return places.entrySet().stream()
                 .filter(run -> !provisional.contains(run.getKey()))
-                .map(run -> Map.entry(run.getKey(), run.getValue()))
-                .sorted(Map.Entry.comparingByValue())
+                .sorted(Comparator.comparingLong(run -> run.getValue().offset()))
                 .toList();
     }
 
-    private synchronized void append(Key key, ByteBuffer line) {
-        if (offsets.containsKey(key)) {
-            return;
+    private synchronized void appendIfAbsent(Key key, byte[] line) {
+        if (!places.containsKey(key)) {
+            write(key, line);
         }
-        int length = line.remaining();
+    }
+
+    private void write(Key key, byte[] line) {
+        var bytes = ByteBuffer.allocate(line.length + 1).put(line).put((byte) '\n').flip();
         try {
-            while (line.hasRemaining()) {
-                channel.write(line, end + line.position());
+            while (bytes.hasRemaining()) {
+                channel.write(bytes, end + bytes.position());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(WholeFile.unwritten(file, e));
         }
-        offsets.put(key, end);
-        end += length;
-        if (nanoTime.getAsLong() - forced >= SECOND) {
-            force();
+        places.put(key, new Place(end, line.length));
+        end += bytes.limit();
+    }
+
+    /// Other threads can append while this one waits for the disk.
+    private void forceIfDue() {
+        synchronized (this) {
+            long now = nanoTime.getAsLong();
+            if (now - forced < SECOND) {
+                return;
+            }
+            forced = now;
         }
+        force();
     }
 
     private void force() {
@@ -216,13 +248,12 @@ public final class RunLog implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(WholeFile.unwritten(file, e));
         }
-        forced = nanoTime.getAsLong();
     }
 
     /// The record of a run, if there is one.
     public synchronized Optional<RunRecord> find(int cell, long seed) {
-        return Optional.ofNullable(offsets.get(new Key(cell, seed)))
-                .map(offset -> record(file, new String(line(offset), StandardCharsets.UTF_8)));
+        return Optional.ofNullable(places.get(new Key(cell, seed)))
+                .map(place -> record(file, line(place)));
     }
 
     @Override
@@ -230,73 +261,96 @@ public final class RunLog implements AutoCloseable {
         try (var _ = folder.orElse(null);
                 channel) {
             force();
+            if (hasReplaced) {
+                hasReplaced = false;
+                rewrite();
+            }
         }
     }
 
+    /// Replaces the file by one without superseded and provisional lines. This log must be closed
+    /// next.
+    private void rewrite() throws IOException {
+        WholeFile.writeDurably(
+                file,
+                out -> {
+                    for (var run : lastingPlaces()) {
+                        out.write(line(run.getValue()));
+                        out.write('\n');
+                    }
+                });
+    }
+
+    /// Reads the file once, from its beginning.
     private void index() throws IOException {
         long size = channel.size();
-        while (end < size) {
-            var bytes = line(end);
-            var line = new String(bytes, StandardCharsets.UTF_8);
-            int length = bytes.length + 1;
-            var key = end + length > size ? Optional.<Key>empty() : key(line);
-            if (key.isEmpty()) {
-                if (end + length >= size && isTorn(line)) {
-                    break; // The writer was interrupted in the middle of the line.
+        var block = ByteBuffer.allocate(BLOCK);
+        var line = new ByteArrayOutputStream();
+        for (long at = 0; channel.read(block.clear(), at) > 0; at += block.position()) {
+            var bytes = block.array();
+            int from = 0;
+            for (int i = 0; i < block.position(); i++) {
+                if (bytes[i] == '\n') {
+                    line.write(bytes, from, i - from);
+                    index(line.toByteArray(), size);
+                    line.reset();
+                    from = i + 1;
                 }
-                throw new DamagedResults(file, "invalid run record at byte " + end);
             }
-            if (offsets.putIfAbsent(key.get(), end) == null && isProvisional(line)) {
-                provisional.add(key.get());
-            }
-            end += length;
+            line.write(bytes, from, block.position() - from);
+        }
+        if (line.size() > 0) {
+            requireTorn(line.toByteArray(), size);
         }
         channel.truncate(end);
     }
 
-    /// Only runs that are not clean are read in full.
-    private static boolean isProvisional(String line) {
+    /// @param size that of the file
+    private void index(byte[] line, long size) {
+        var head = RunLine.head(line);
+        if (head.isEmpty()) {
+            requireTorn(line, size);
+            return;
+        }
+        var key = head.get().key();
+        if (places.put(key, new Place(end, line.length)) != null) {
+            hasSupersededLines = true;
+            provisional.remove(key);
+        }
+        if (!head.get().isClean() && isProvisional(line)) {
+            provisional.add(key);
+        }
+        end += line.length + 1;
+    }
+
+    /// Accepts an invalid line only if the writer was interrupted in the middle of it.
+    private void requireTorn(byte[] line, long size) {
+        var text = new String(line, StandardCharsets.UTF_8);
+        boolean isLast = end + line.length + 1 >= size;
+        if (!isLast || !text.startsWith(RunLine.BEGIN) && !RunLine.BEGIN.startsWith(text)) {
+            throw new DamagedResults(file, "invalid run record at byte " + end);
+        }
+    }
+
+    private static boolean isProvisional(byte[] line) {
         try {
-            return !line.contains("\"signature\":\"\"") && RunRecord.ofJson(line).isProvisional();
+            return RunLine.read(line).isProvisional();
         } catch (IllegalArgumentException _) {
             return false; // The damage is reported when the record is used.
         }
     }
 
-    private static boolean isTorn(String line) {
-        return line.startsWith(BEGIN) || BEGIN.startsWith(line);
-    }
-
-    private static Optional<Key> key(String line) {
+    private byte[] line(Place place) {
+        var bytes = ByteBuffer.allocate(place.length());
         try {
-            var fields = Fields.read(line);
-            if (fields.number("schemaVersion") != RunRecord.SCHEMA_VERSION) {
-                return Optional.empty();
-            }
-            return Optional.of(new Key((int) fields.number("cell"), fields.number("seed")));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
-    }
-
-    /// The line that begins at a byte, without its end.
-    private byte[] line(long offset) {
-        var bytes = new ByteArrayOutputStream();
-        var block = ByteBuffer.allocate(BLOCK);
-        try {
-            for (long at = offset; channel.read(block.clear(), at) > 0; at += block.limit()) {
-                block.flip();
-                for (int i = 0; i < block.limit(); i++) {
-                    if (block.get(i) == '\n') {
-                        bytes.write(block.array(), 0, i);
-                        return bytes.toByteArray();
-                    }
+            while (bytes.hasRemaining()) {
+                if (channel.read(bytes, place.offset() + bytes.position()) < 0) {
+                    throw new DamagedResults(file, "it was truncated while in use");
                 }
-                bytes.write(block.array(), 0, block.limit());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
+        return bytes.array();
     }
 }

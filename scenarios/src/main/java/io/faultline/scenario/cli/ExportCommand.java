@@ -22,7 +22,7 @@ import java.util.concurrent.Callable;
         description = {
             "Exports stored results in a format that other tools read.",
             "perfetto: the timeline of a run, for ui.perfetto.dev. prometheus and openmetrics: the"
-                    + " metric values. csv: all metric values of every run."
+                    + " metric values. csv: the stored metric values of each run."
         },
         mixinStandardHelpOptions = true)
 final class ExportCommand implements Callable<Integer> {
@@ -57,11 +57,15 @@ final class ExportCommand implements Callable<Integer> {
         }
         if (out == null) {
             var printed = new TextStream(spec.commandLine().getOut());
-            format.write(results, printed);
+            format.write(results, printed, this::note);
             printed.flush();
         } else {
-            WholeFile.write(out, to -> format.write(results, to));
+            WholeFile.write(out, to -> format.write(results, to, this::note));
         }
         return Exit.OK;
+    }
+
+    private void note(String text) {
+        spec.commandLine().getErr().println("faultline: " + text);
     }
 }

@@ -28,6 +28,9 @@ import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.search.FirstFailureReports;
 import io.faultline.scenario.search.GuidedRounds;
 import io.faultline.scenario.search.GuidedScenarios;
+import io.faultline.scenario.search.MeasurementPool;
+import io.faultline.scenario.search.PoolFile;
+import io.faultline.scenario.search.Sample;
 import io.faultline.scenario.search.Search;
 import io.faultline.scenario.search.SearchReport;
 import io.faultline.scenario.search.SearchTally;
@@ -36,6 +39,7 @@ import io.faultline.scenario.search.Strategy;
 import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.store.FailureResults;
 import io.faultline.scenario.store.MachineLog;
+import io.faultline.scenario.store.PeriodicWriter;
 import io.faultline.scenario.worker.StartupReporter;
 
 import picocli.CommandLine.Command;
@@ -68,6 +72,9 @@ import java.util.function.Consumer;
         },
         mixinStandardHelpOptions = true)
 final class SearchCommand implements Callable<Integer> {
+
+    /// After a crash, about this much work is repeated for its measurements.
+    private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(5);
 
     @Mixin private ScenarioSource source;
     @Mixin private Jobs jobs;
@@ -161,6 +168,14 @@ final class SearchCommand implements Callable<Integer> {
                         + " 'sometimes' did not occur. A search in which no fault took effect in"
                         + " any run still exits with 2.")
     private boolean allowVacuous;
+
+    @Option(
+            names = "--samples",
+            description =
+                    "Measures every metric of every seed and stores it in runs.ndjson, for compare"
+                        + " and export. Slower for entities. Default for models and entities: the"
+                        + " first 20 seeds.")
+    private boolean samples;
 
     @Option(names = "--json", description = "Prints summary.json instead of the summary.")
     private boolean json;
@@ -273,7 +288,12 @@ final class SearchCommand implements Callable<Integer> {
         } else {
             Files.deleteIfExists(file);
         }
-        return new Search(plan, baseline, calls);
+        var pools = new ArrayList<MeasurementPool>();
+        for (var stored : shards.storedDirectories(campaigns)) {
+            pools.addAll(PoolFile.read(stored));
+        }
+        return new Search(
+                plan, baseline, calls, samples ? Sample.EVERY_SEED : Sample.of(plan), pools);
     }
 
     /// @param engine makes the runs
@@ -309,36 +329,48 @@ final class SearchCommand implements Callable<Integer> {
         var campaign = new Campaign(search, log, engine, plan.budget());
         var tally = new SearchTally(search, log);
         campaign.showTo(tally::add);
-        return campaigns.run(
-                campaign,
-                folder,
-                progress,
-                () ->
-                        howFar(
-                                plan.seeds(),
-                                earlier,
-                                campaign.executedRuns(),
-                                System.nanoTime() - start,
-                                tally,
-                                here.unconfirmedFailures().size()),
-                words -> search.interimReportHtml(version, words, folder.path()),
-                outsideEvents -> {
-                    var found =
-                            new SearchReport(search, campaign.stopReason().orElseThrow(), version)
-                                    .withUncounted(log, here.unconfirmedFailures());
-                    timelines.retainReported(found);
-                    files.write(found);
-                    machine.writeManifest(folder.path(), earlier > 0);
-                    if (hasHosts && !here.isInterrupted()) {
-                        failures.writeMissingResults(
-                                found,
-                                search.passingRuns(),
-                                here,
-                                spec.commandLine().getErr()::println);
-                    }
-                    var report = shrink ? new Shrinks(here, shrinkBudget()).of(found) : found;
-                    return write(report.concludedWith(allowVacuous, outsideEvents.get()), folder);
-                });
+        PeriodicWriter.Writing checkpoint =
+                () -> PoolFile.write(folder.path(), search.checkpoint());
+        try (var checkpoints =
+                new PeriodicWriter(CHECKPOINT_INTERVAL, CHECKPOINT_INTERVAL, checkpoint)) {
+            return campaigns.run(
+                    campaign,
+                    folder,
+                    progress,
+                    () ->
+                            howFar(
+                                    plan.seeds(),
+                                    earlier,
+                                    campaign.executedRuns(),
+                                    System.nanoTime() - start,
+                                    tally,
+                                    here.unconfirmedFailures().size(),
+                                    search.pendingRepetitions()),
+                    words -> search.interimReportHtml(version, words, folder.path()),
+                    outsideEvents -> {
+                        checkpoints.stop();
+                        checkpoint.write();
+                        var found =
+                                new SearchReport(
+                                                search,
+                                                campaign.stopReason().orElseThrow(),
+                                                version)
+                                        .withUncounted(log, here.unconfirmedFailures());
+                        timelines.retainReported(found);
+                        files.write(found);
+                        machine.writeManifest(folder.path(), earlier > 0);
+                        if (hasHosts && !here.isInterrupted()) {
+                            failures.writeMissingResults(
+                                    found,
+                                    search.passingRuns(),
+                                    here,
+                                    spec.commandLine().getErr()::println);
+                        }
+                        var report = shrink ? new Shrinks(here, shrinkBudget()).of(found) : found;
+                        return write(
+                                report.concludedWith(allowVacuous, outsideEvents.get()), folder);
+                    });
+        }
     }
 
     /// Reports a new kind of failure at once; its rerun in a fresh JVM takes seconds.
@@ -486,8 +518,15 @@ final class SearchCommand implements Callable<Integer> {
     /// @param made how many were made since
     /// @param nanos how long that took
     /// @param unconfirmed how many failures are being reduced or repeated
+    /// @param unmeasured how many runs wait to be repeated for their measurements
     private static HowFar howFar(
-            Seeds seeds, long earlier, long made, long nanos, SearchTally tally, int unconfirmed) {
+            Seeds seeds,
+            long earlier,
+            long made,
+            long nanos,
+            SearchTally tally,
+            int unconfirmed,
+            long unmeasured) {
         long runs = earlier + made;
         long of = seeds.count();
         double rate = made / Math.max(1e-9, nanos / 1e9);
@@ -502,12 +541,15 @@ final class SearchCommand implements Callable<Integer> {
                         tally.failureCount(),
                         tally.signatureCount());
         var words =
-                "search %s%s seeds | %s | %s"
+                "search %s%s seeds | %s | %s%s"
                         .formatted(
                                 Quantity.count(runs),
                                 endless ? "" : "/" + Quantity.count(of),
                                 String.format(Locale.ROOT, "%.1f/s", rate),
-                                tally.describe(unconfirmed));
+                                tally.describe(unconfirmed),
+                                unmeasured == 0
+                                        ? ""
+                                        : " | " + Quantity.count(unmeasured) + " to measure again");
         if (endless) {
             return HowFar.of(words, json);
         }

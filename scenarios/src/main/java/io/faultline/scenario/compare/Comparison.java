@@ -215,7 +215,7 @@ public final class Comparison {
                             .formatted(runs.path(), name));
         }
         throw new IllegalArgumentException(
-                "no run in %s has the metric '%s'; available: %s, %s"
+                "no run in %s has the metric '%s'; available: %s, %s%s"
                         .formatted(
                                 runs.path(),
                                 name,
@@ -223,7 +223,8 @@ public final class Comparison {
                                 runs.numberNames().stream()
                                         .filter(Comparison::isComparedByDefault)
                                         .sorted()
-                                        .collect(Collectors.joining(", "))));
+                                        .collect(Collectors.joining(", ")),
+                                runs.describeSample().map(it -> "; " + it).orElse("")));
     }
 
     /// The metrics that differ significantly, by Holm's step-down method (1979). Metrics that are
@@ -309,6 +310,30 @@ public final class Comparison {
 
     SequencedMap<ChangeCondition, Answer> answersByCondition() {
         return answersByCondition;
+    }
+
+    /// The number of pairs by which a condition is judged.
+    int pairCount(ChangeCondition condition) {
+        boolean countsFailures =
+                condition.figure().equals(ComparedMetric.FAILURE_RATE)
+                        || condition.figure().equals(ChangeCondition.NEW_SIGNATURE_COUNT);
+        return countsFailures ? pairing.pairsBySeed().size() : pairing.sampledPairCount();
+    }
+
+    /// The answer to a condition in words, with its limits.
+    String describeAnswer(ChangeCondition condition) {
+        int pairs = pairCount(condition);
+        boolean isSample = pairs < pairing.pairsBySeed().size();
+        var scope =
+                isSample
+                        ? " in the %s; search with --samples to test all"
+                                .formatted(Quantity.count(pairs, "sampled pair"))
+                        : "";
+        return switch (answersByCondition.get(condition)) {
+            case MET -> "regression";
+            case NOT_MET -> "no regression" + scope;
+            case OPEN -> "not significant" + (isSample ? scope : "; compare more seeds");
+        };
     }
 
     /// Whether a single run has a more severe exit code than the base run with the same seed.
@@ -494,6 +519,13 @@ public final class Comparison {
             remarks.add(
                     "the two sides share no seeds, so each pair includes random variation and only"
                             + " larger differences are significant");
+        }
+        if (pairing.isSample()) {
+            remarks.add(
+                    "metrics and impact cover only the %s sampled of %s, and failures cover all; search with --samples to compare the metrics of all"
+                            .formatted(
+                                    Quantity.count(pairing.sampledPairCount()),
+                                    Quantity.count(pairing.pairsBySeed().size(), "pair")));
         }
         caveats(remarks, before, after);
         caveats(remarks, after, before);

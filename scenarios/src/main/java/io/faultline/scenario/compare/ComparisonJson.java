@@ -40,7 +40,8 @@ final class ComparisonJson {
                         conditions.add(
                                 new JsonObject()
                                         .with("condition", condition.text())
-                                        .with("answer", answer)));
+                                        .with("answer", answer)
+                                        .with("pairs", comparison.pairCount(condition))));
         var json =
                 new JsonObject()
                         .with("schemaVersion", SCHEMA_VERSION)

@@ -88,7 +88,7 @@ record ComparisonText(Comparison comparison) {
                     (comparison.seedsByVerdictChange().isEmpty()
                                     ? ""
                                     : String.join(", ", changedVerdicts()) + "; ")
-                            + describeInsignificance(comparison.pairing().pairsBySeed().size());
+                            + describeInsignificance();
         };
     }
 
@@ -96,16 +96,24 @@ record ComparisonText(Comparison comparison) {
         var undecided =
                 comparison.answersByCondition().entrySet().stream()
                         .filter(it -> it.getValue() == Answer.OPEN)
-                        .map(it -> "'" + it.getKey() + "'")
+                        .map(Map.Entry::getKey)
                         .toList();
+        int pairs = undecided.stream().mapToInt(comparison::pairCount).max().orElseThrow();
         return "%s of runs cannot decide %s"
                 .formatted(
-                        Quantity.count(comparison.pairing().pairsBySeed().size(), "pair"),
-                        String.join(" or ", undecided));
+                        Quantity.count(pairs, "pair"),
+                        String.join(" or ", undecided.stream().map(it -> "'" + it + "'").toList()));
     }
 
-    private String describeInsignificance(int pairs) {
-        var all = Quantity.count(pairs, "pair") + " of runs";
+    private String describeInsignificance() {
+        var pairing = comparison.pairing();
+        int pairs = pairing.sampledPairCount();
+        var all =
+                Quantity.count(pairing.pairsBySeed().size(), "pair")
+                        + " of runs"
+                        + (pairing.isSample()
+                                ? " (" + Quantity.count(pairs) + " with metrics)"
+                                : "");
         if (comparison.nonzeroDifferences().isEmpty()) {
             return "no metric differs in " + all;
         }
@@ -320,16 +328,9 @@ record ComparisonText(Comparison comparison) {
             return;
         }
         lines.add("");
-        comparison
-                .answersByCondition()
-                .forEach((condition, answer) -> {
-                    var said =
-                            switch (answer) {
-                                case MET -> "regression";
-                                case NOT_MET -> "no regression";
-                                case OPEN -> "not significant; compare more seeds";
-                            };
-                    lines.add(formatRow("fail if", condition + ": " + said));
-                });
+        for (var condition : comparison.answersByCondition().keySet()) {
+            lines.add(
+                    formatRow("fail if", condition + ": " + comparison.describeAnswer(condition)));
+        }
     }
 }

@@ -41,6 +41,7 @@ record ImpactComparison(Pairing pairing) {
         }
         return ImpactDistribution.merge(
                 pairing.allPairs().stream()
+                        .filter(Pairing.Pair::isSampled)
                         .map(side)
                         .flatMap(row ->
                                 row

@@ -34,7 +34,12 @@ record Pairing(
         List<List<Pair>> pairsBySeed) {
 
     /// A base run and its counterpart.
-    record Pair(Row before, Row after) {}
+    record Pair(Row before, Row after) {
+        /// Whether both runs were stored with their measurements.
+        boolean isSampled() {
+            return before.isSampled() && after.isSampled();
+        }
+    }
 
     /// Two cells with the same values.
     record Cells(Cell before, Cell after) {}
@@ -99,6 +104,17 @@ record Pairing(
     /// All pairs of runs.
     List<Pair> allPairs() {
         return pairsBySeed.stream().flatMap(List::stream).toList();
+    }
+
+    /// The number of [#pairsBySeed] that have metrics.
+    int sampledPairCount() {
+        return (int)
+                pairsBySeed.stream().filter(it -> it.stream().anyMatch(Pair::isSampled)).count();
+    }
+
+    /// Whether only some of the pairs have metrics.
+    boolean isSample() {
+        return sampledPairCount() < pairsBySeed.size();
     }
 
     /// Whether the runs of every pair have the same trace fingerprint.

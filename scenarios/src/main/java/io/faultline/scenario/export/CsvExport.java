@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.function.Consumer;
 
 /// Exports stored results as CSV, with one row per run and the columns of a sweep's `runs.csv`.
 /// Text that a spreadsheet would evaluate as a formula is prefixed with an apostrophe.
@@ -24,8 +25,9 @@ final class CsvExport {
     /// Writes a line for each run.
     ///
     /// @param results the directory of a run, a search or a sweep, or a file in it
-    static void write(Path results, OutputStream out) throws IOException {
+    static void write(Path results, OutputStream out, Consumer<String> notes) throws IOException {
         var runs = StoredRuns.read(results);
+        runs.describeSample().ifPresent(notes);
         var csv = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(out);
         var head = new ArrayList<>(List.of("cell"));
         runs.cells().stream()

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Exports the metrics of a stored run, search or sweep in the Prometheus text exposition format
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
 final class PrometheusExport {
 
     private static final String METRIC_NAME_PREFIX = "fault_tolerance_";
+    private static final String MEASURED_RUNS = "measured_runs";
     private static final int NANO_DIGITS = 9;
 
     /// Conventional names for some of the metrics.
@@ -74,13 +76,19 @@ final class PrometheusExport {
     /// Writes the metrics of a result.
     ///
     /// @param results the directory of a run, a search or a sweep, or its JSON result file
-    static void write(Path results, boolean isOpenMetrics, OutputStream out) throws IOException {
+    static void write(Path results, boolean isOpenMetrics, OutputStream out, Consumer<String> notes)
+            throws IOException {
         var file = findResultFile(results);
         var exposition = new PrometheusExport(isOpenMetrics);
         try {
             exposition.collectMetrics(Fields.read(Files.readString(file)));
         } catch (IllegalArgumentException | ClassCastException | CharacterCodingException e) {
             throw new DamagedResults(file, "it contains no results");
+        }
+        if (exposition.families.containsKey(METRIC_NAME_PREFIX + MEASURED_RUNS)) {
+            notes.accept(
+                    "some metrics cover only the number of runs in %s%s; search with --samples to measure all"
+                            .formatted(METRIC_NAME_PREFIX, MEASURED_RUNS));
         }
         var writer = new OutputStreamWriter(out, StandardCharsets.UTF_8);
         exposition.writeFamilies(writer);
@@ -119,6 +127,9 @@ final class PrometheusExport {
                     runs.number("clean"),
                     runs.number("failed"),
                     runs.number("inconclusive"));
+            if (results.values().get("partialMetrics") instanceof Fields partial) {
+                addMeasuredRuns(partial, labels);
+            }
             addMeasurements(results.fields("metrics"), labels);
         } else {
             labels.put("seed", Long.toString(results.number("seed")));
@@ -156,6 +167,14 @@ final class PrometheusExport {
         addSample(family, "", labels, "ended", "clean", Long.toString(clean));
         addSample(family, "", labels, "ended", "failed", Long.toString(failed));
         addSample(family, "", labels, "ended", "inconclusive", Long.toString(open));
+    }
+
+    private void addMeasuredRuns(Fields partial, SequencedMap<String, String> labels) {
+        var help = "the runs that a metric covers, if it does not cover all";
+        var family = findOrCreateFamily(MEASURED_RUNS, Type.GAUGE, help, MEASURED_RUNS);
+        partial.values()
+                .forEach((name, runs) ->
+                        addSample(family, "", labels, "metric", name, runs.toString()));
     }
 
     private static void addSample(

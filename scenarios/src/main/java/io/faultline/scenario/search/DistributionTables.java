@@ -43,9 +43,10 @@ record DistributionTables(SearchSummary summary) {
         var others = new ArrayList<Row>();
         var numbers = new ArrayList<Row>();
         var axis = axisMaximum();
-        summary.measurements()
+        summary.metrics()
+                .totals()
                 .forEach((name, found) -> {
-                    var spread = Optional.ofNullable(summary.spreads().get(name));
+                    var spread = Optional.ofNullable(summary.metrics().spreads().get(name));
                     if (found instanceof Samples samples) {
                         spread.filter(it -> it.most() > 0)
                                 .map(it -> renderDurations(name, samples, it, axis))
@@ -83,7 +84,7 @@ record DistributionTables(SearchSummary summary) {
                 html);
     }
 
-    private static void renderDurations(List<Row> drawn, List<Row> others, Html html) {
+    private void renderDurations(List<Row> drawn, List<Row> others, Html html) {
         if (!drawn.isEmpty()) {
             writeTable("Duration", DURATION_COLUMNS, drawn, html);
         }
@@ -104,7 +105,7 @@ record DistributionTables(SearchSummary summary) {
 
     /// The longest duration of any metric, which ends the shared axis.
     private long axisMaximum() {
-        return summary.measurements().values().stream()
+        return summary.metrics().totals().values().stream()
                 .filter(found -> found instanceof Samples samples && !samples.isEmpty())
                 .mapToLong(found -> ((Samples) found).percentile(100))
                 .max()
@@ -150,12 +151,18 @@ record DistributionTables(SearchSummary summary) {
         return bins;
     }
 
-    private static void writeTable(String what, List<String> columns, List<Row> rows, Html html) {
+    /// Empty for a metric that covers every run.
+    private String describeScope(String name) {
+        var runs = summary.metrics().partial().get(name);
+        return runs == null ? "" : " (only " + Quantity.count(runs, "run") + ")";
+    }
+
+    private void writeTable(String what, List<String> columns, List<Row> rows, Html html) {
         var table = html.startTable("numbers spreads", rows).textColumns(what);
         columns.forEach(table::numberColumns);
         table.numberColumns("Seed of max").textColumns("Distribution");
         table.writeRows(row -> {
-            html.write("<td><code>%s</code></td>", row.name());
+            html.write("<td><code>%s</code>%s</td>", row.name(), describeScope(row.name()));
             for (int i = 0; i < columns.size(); i++) {
                 html.numberCell(columns.get(i), row.numberCells().get(i));
             }

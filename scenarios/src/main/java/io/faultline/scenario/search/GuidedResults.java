@@ -55,12 +55,10 @@ public record GuidedResults(
             this.calls = calls;
         }
 
-        /// @param before the summary of the earlier runs
+        /// @param before has counted the earlier runs
         /// @return whether the run has increased the coverage
-        boolean addAndCheckNewCoverage(RunRecord run, SearchSummary before) {
-            boolean isReported =
-                    !run.signature().isClean()
-                            || !before.found().keySet().containsAll(run.found().keySet());
+        boolean addAndCheckNewCoverage(RunRecord run, RunCounter before) {
+            boolean isReported = !run.signature().isClean() || before.isFirstToFind(run);
             run.guidance()
                     .filter(_ -> isReported)
                     .ifPresent(it -> settingsBySeed.put(run.seed(), it.settings()));

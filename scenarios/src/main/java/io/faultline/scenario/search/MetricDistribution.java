@@ -8,10 +8,6 @@ import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Tally;
 
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-
 /// The distribution of one metric across the runs of a search. Each run contributes one value: its
 /// longest duration, or its count, ratio or rate.
 ///
@@ -24,21 +20,16 @@ record MetricDistribution(ValueUnit scale, Samples values, long most, long seed)
     /// The fixed-point factor: fractions and plain numbers are stored in millionths.
     private static final double FIXED_POINT_SCALE = 1e6;
 
-    /// The distribution of a single run; empty if the run measured nothing.
-    static Optional<MetricDistribution> of(long seed, Measurement found) {
-        if (found.isEmpty()) {
-            return Optional.empty();
-        }
-        long value =
-                switch (found) {
-                    case Samples samples -> samples.percentile(100);
-                    case Tally(long count) -> Math.round(FIXED_POINT_SCALE * count);
-                    case Most(long number) -> Math.round(FIXED_POINT_SCALE * number);
-                    case Ratio(long hits, long of) -> Math.round(FIXED_POINT_SCALE * hits / of);
-                    case Frequency(long count, long micros) ->
-                            Math.round(FIXED_POINT_SCALE * 1e6 * count / micros);
-                };
-        return Optional.of(new MetricDistribution(scale(found), Samples.of(value), value, seed));
+    /// The value of a run that measured something.
+    static long valueOf(Measurement found) {
+        return switch (found) {
+            case Samples samples -> samples.percentile(100);
+            case Tally(long count) -> Math.round(FIXED_POINT_SCALE * count);
+            case Most(long number) -> Math.round(FIXED_POINT_SCALE * number);
+            case Ratio(long hits, long of) -> Math.round(FIXED_POINT_SCALE * hits / of);
+            case Frequency(long count, long micros) ->
+                    Math.round(FIXED_POINT_SCALE * 1e6 * count / micros);
+        };
     }
 
     static ValueUnit scale(Measurement found) {
@@ -47,20 +38,6 @@ record MetricDistribution(ValueUnit scale, Samples values, long most, long seed)
             case Ratio _ -> ValueUnit.SHARE;
             case Tally _, Most _, Frequency _ -> ValueUnit.NUMBER;
         };
-    }
-
-    /// Merges distributions; the result does not depend on their order.
-    static MetricDistribution merge(List<MetricDistribution> parts) {
-        var first =
-                parts.stream()
-                        .min(
-                                Comparator.comparingLong((MetricDistribution it) -> -it.most)
-                                        .thenComparing(MetricDistribution::seed))
-                        .orElseThrow();
-        var all =
-                (Samples)
-                        Measurement.merge(parts.stream().map(MetricDistribution::values).toList());
-        return new MetricDistribution(first.scale, all, first.most, first.seed);
     }
 
     /// Whether the seed makes a difference.

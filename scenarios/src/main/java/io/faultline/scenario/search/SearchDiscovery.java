@@ -1,7 +1,5 @@
 package io.faultline.scenario.search;
 
-import io.faultline.scenario.campaign.RunRecord;
-
 import java.util.List;
 
 /// The new behaviour that one run of a search found: a failure signature, or overlaps of a fault
@@ -17,19 +15,6 @@ public record SearchDiscovery(long runs, long seed, String signature, List<Strin
 
     public SearchDiscovery {
         meetings = List.copyOf(meetings);
-    }
-
-    /// Compares a run with the earlier runs.
-    ///
-    /// @param before the summary of the earlier runs
-    static SearchDiscovery of(RunRecord run, SearchSummary before) {
-        var signature = run.signature();
-        boolean isNew = !signature.isClean() && !before.groups().containsKey(signature.text());
-        return new SearchDiscovery(
-                before.runCount() + 1,
-                run.seed(),
-                isNew ? signature.text() : "",
-                run.coverage().newTo(before.coverage()));
     }
 
     boolean isEmpty() {

@@ -64,6 +64,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         writeGroups(html);
         report.guided().ifPresent(it -> it.calls().write(progress.isEmpty(), html));
         report.summary()
+                .metrics()
                 .impact()
                 .toTable(report.summary().runCount())
                 .ifPresent(table -> table.write(html));
@@ -73,9 +74,10 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         writeOtherFindings(html);
         new DistributionTables(report.summary()).write(html);
         AttemptHistogram.writeAll(
-                report.summary().measurements(),
+                report.summary().metrics().totals(),
                 report.plan().scenario().clients().map(Clients::attemptTimeouts).orElse(Map.of()),
                 html);
+        writePartialMetrics(html);
         report.guided()
                 .ifPresentOrElse(
                         it -> writeFeatures(it, html),
@@ -87,6 +89,20 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             html.appendRaw(
                     "<p class=\"note\">In this directory, <code>summary.json</code> contains ");
             html.appendRaw("all results and <code>runs.ndjson</code> one record per run.</p>\n");
+        }
+    }
+
+    private void writePartialMetrics(Html html) {
+        var metrics = report.summary().metrics();
+        report.describeUnmeasuredRuns()
+                .ifPresent(it -> html.appendElement("p", "The metrics " + it + "."));
+        long measured = report.summary().runCount() - metrics.unmeasuredRuns();
+        long sampled = metrics.partial().values().stream().min(Long::compare).orElse(measured);
+        if (sampled < measured) {
+            html.appendElement(
+                    "p",
+                    "The metrics of clients, detection, recovery, measure and thresholds cover %s. The others cover a sample of %s; search with --samples to measure them in every run."
+                            .formatted(Quantity.count(measured, "run"), Quantity.count(sampled)));
         }
     }
 

@@ -287,9 +287,10 @@ public record SearchReport(
                 .orElseGet(() -> plan.scenario().withSeed(seed));
     }
 
-    /// All latencies, over all seeds.
+    /// All latencies, pooled over the runs.
     public LatencyLog latencies() {
-        return LatencyLog.of(version, summary.measurements());
+        var metrics = summary.metrics();
+        return LatencyLog.of(version, metrics.totals(), metrics.partial(), summary.runCount());
     }
 
     /// The report as formatted JSON.
@@ -315,7 +316,7 @@ public record SearchReport(
                         .with("exitCode", exitCode())
                         .with("buildChange", outsideEvents.buildChange())
                         .with("runs", runs)
-                        .with("impact", summary.impact().toJson())
+                        .with("impact", summary.metrics().impact().toJson())
                         .with(
                                 "groups",
                                 failureGroups().stream()
@@ -338,7 +339,11 @@ public record SearchReport(
                                                         .with("low", it.low())
                                                         .with("high", it.high())))
                         .with("coverage", coverageJson())
-                        .with("metrics", JsonResult.measurements(summary.measurements()))
+                        .with("metrics", JsonResult.measurements(summary.metrics().totals()))
+                        .with(
+                                "partialMetrics",
+                                Optional.of(summary.metrics().partial())
+                                        .filter(it -> !it.isEmpty()))
                         .with("withoutFaults", baseline.map(SearchReport::json));
         return guided.map(it -> json.with("guided", it.json())).orElse(json).toIndentedJson();
     }
@@ -418,7 +423,8 @@ public record SearchReport(
         lines.add(new SearchHeadline(this).text());
         lines.add("");
         triedShare().ifPresent(it -> lines.add("progress       " + it.describeWithRest()));
-        summary.impact()
+        summary.metrics()
+                .impact()
                 .toTable(summary.runCount())
                 .ifPresent(table -> {
                     lines.addAll(table.terminalLines(MAX_FAULTS_SHOWN, "summary.html"));
@@ -431,6 +437,7 @@ public record SearchReport(
                                 Quantity.count(summary.runCount(0)),
                                 Quantity.count(summary.failureCount()),
                                 Quantity.count(summary.runCount(2))));
+        describeUnmeasuredRuns().ifPresent(it -> lines.add("metrics        " + it));
         long different = summary.runCount(RunRecord.NOT_REPEATABLE);
         lines.add(
                 "determinism    "
@@ -524,6 +531,19 @@ public record SearchReport(
             }
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    /// Empty if the measurements of every run are pooled.
+    Optional<String> describeUnmeasuredRuns() {
+        long unmeasured = summary.metrics().unmeasuredRuns();
+        if (unmeasured == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "cover only %s of %s; --resume with the same version measures the rest"
+                        .formatted(
+                                Quantity.count(summary.runCount() - unmeasured),
+                                Quantity.count(summary.runCount(), "run")));
     }
 
     private static List<String> describeCause(Cause cause) {

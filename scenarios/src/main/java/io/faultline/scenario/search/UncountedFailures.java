@@ -26,6 +26,7 @@ final class UncountedFailures {
             return List.of(); // Its result must not depend on which later runs happened to finish.
         }
         var failures = new ArrayList<>(unconfirmed);
+        failures.removeIf(it -> log.has(0, it.seed())); // It was only repeated to be measured.
         forEachWaiting(
                 report.plan().seeds(),
                 report.summary(),

@@ -11,6 +11,7 @@ import io.faultline.scenario.campaign.PlanNormalizer;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.VersionStamp;
 import io.faultline.scenario.search.FirstFailureReports;
+import io.faultline.scenario.search.PoolFile;
 import io.faultline.scenario.search.SearchPage;
 import io.faultline.scenario.search.SearchReport;
 import io.faultline.scenario.search.Shrinks;
@@ -153,6 +154,7 @@ public record CampaignDirectory(Path path, Kind kind) {
     public RunLog begin(String plan) throws IOException {
         return openLocked(() -> {
             deleteFinishedCampaign();
+            Files.deleteIfExists(path.resolve(PoolFile.NAME));
             write(kind.planFile, ScenarioPathRewriter.toRelative(path, plan));
             return RunLog.open(path.resolve(RUNS_FILE));
         });
@@ -209,8 +211,7 @@ public record CampaignDirectory(Path path, Kind kind) {
         checkPlan(plan);
         return openLocked(() -> {
             checkPlan(plan);
-            RunLog.dropProvisional(path.resolve(RUNS_FILE));
-            var log = RunLog.open(path.resolve(RUNS_FILE));
+            var log = RunLog.resume(path.resolve(RUNS_FILE));
             Files.deleteIfExists(resultsFile());
             recordVersions(VersionStamp.in(plan));
             return log;

@@ -4,6 +4,7 @@ import io.faultline.model.Kind;
 import io.faultline.report.Conclusion;
 import io.faultline.report.impact.Impact;
 import io.faultline.report.metric.Statistic;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Verdict;
@@ -123,6 +124,7 @@ public final class StoredRuns {
     /// @param findings the findings of the checks that did not hold, by name
     /// @param measuredValues indexed like the names of the numbers; NaN where the run has no value
     /// @param impact the impact of the run's faults, if recorded
+    /// @param isSampled false if a search stored the run without its measurements and impact
     public record Row(
             long seed,
             Answer answer,
@@ -131,7 +133,8 @@ public final class StoredRuns {
             String fingerprint,
             SequencedMap<String, String> findings,
             double[] measuredValues,
-            Optional<Impact> impact) {
+            Optional<Impact> impact,
+            boolean isSampled) {
 
         /// Whether the run was neither clean nor inconclusive.
         public boolean isFailure() {
@@ -275,7 +278,8 @@ public final class StoredRuns {
                             findings,
                             runs.toNumberArray(numbers),
                             Optional.ofNullable((Fields) fields.values().get("impact"))
-                                    .map(it -> it.as(Impact.class)));
+                                    .map(it -> it.as(Impact.class)),
+                            true);
             var scenario = file.resolveSibling(CampaignDirectory.Kind.SEARCH.planFile());
             boolean isOurs = file.getFileName().toString().equals(Recorded.RESULT);
             var text = isOurs && Files.exists(scenario) ? readWithAbsolutePaths(scenario) : "";
@@ -352,7 +356,7 @@ public final class StoredRuns {
     }
 
     /// Reads a run log, by cell and seed. The last line may be truncated, if the writer was killed
-    /// or is still writing.
+    /// or is still writing. A later line of a run supersedes an earlier one.
     private TreeMap<Integer, TreeMap<Long, Row>> readRowsByCellAndSeed(
             Path log, LinkedHashSet<Statistic> statistics) throws IOException {
         var rows = new TreeMap<Integer, TreeMap<Long, Row>>();
@@ -365,7 +369,7 @@ public final class StoredRuns {
                 try {
                     var record = RunRecord.ofJson(line);
                     rows.computeIfAbsent(record.cell(), _ -> new TreeMap<>())
-                            .putIfAbsent(record.seed(), toRow(record, statistics));
+                            .put(record.seed(), toRow(record, statistics));
                 } catch (IllegalArgumentException e) {
                     if (next != null || number == 1) {
                         throw new DamagedResults(
@@ -387,7 +391,8 @@ public final class StoredRuns {
                 record.fingerprint(),
                 record.findings(),
                 toNumberArray(SweepCells.numbers(record, statistics)),
-                record.impact());
+                record.impact(),
+                !record.lacksMeasurements());
     }
 
     private static StoredRuns readSweepJson(Path path, Path file, Predicate<String> wanted)
@@ -424,14 +429,15 @@ public final class StoredRuns {
                 run.text("fingerprint"),
                 new LinkedHashMap<>(),
                 toNumberArray(numbers),
-                Optional.empty());
+                Optional.empty(),
+                true);
     }
 
     private double[] toNumberArray(SequencedMap<String, Double> found) {
         found.keySet().removeIf(nameFilter.negate());
         found.sequencedKeySet()
                 .forEach(number -> numberNames.putIfAbsent(number, numberNames.size()));
-        var numbers = new double[numberNames.size()];
+        var numbers = new double[found.isEmpty() ? 0 : numberNames.size()];
         Arrays.fill(numbers, Double.NaN);
         found.forEach((number, value) -> numbers[numberNames.get(number)] = value);
         return numbers;
@@ -491,6 +497,19 @@ public final class StoredRuns {
                         || Double.isNaN(row.measuredValues()[at])
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(row.measuredValues()[at]);
+    }
+
+    /// Says which runs have metrics; empty if all have.
+    public Optional<String> describeSample() {
+        var rows = cells.stream().flatMap(cell -> cell.rows().stream()).toList();
+        long sampled = rows.stream().filter(Row::isSampled).count();
+        if (sampled == rows.size()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "%s has the metrics of only %s of its %s; search with --samples to store all"
+                        .formatted(
+                                path, Quantity.count(sampled), Quantity.count(rows.size(), "run")));
     }
 
     /// The seeds of all runs.

@@ -138,10 +138,11 @@ class CoverageTest {
 
     @Test
     void whatIsNewIsSeen() {
-        assertThat(coverage("14s").newTo(coverage("39s"))).isNotEmpty();
-        assertThat(coverage("39s").newTo(coverage("14s"))).isEmpty();
-        assertThat(coverage("6s").merge(coverage("6s")).runs().get("crash"))
-                .containsEntry("calm", 2L);
+        var sum = new Coverage.Sum();
+        sum.add(coverage("39s"));
+        assertThat(sum.add(coverage("14s"))).isNotEmpty();
+        assertThat(sum.add(coverage("39s"))).isEmpty();
+        assertThat(sum.total().runs().get("crash")).containsEntry("calm", 3L);
     }
 
     private static Coverage coverage(String second) {

@@ -52,8 +52,11 @@ class CompareCommandTest {
     @BeforeAll
     static void makeResults() throws IOException {
         Files.writeString(folder.resolve("lossy.yaml"), SCENARIO);
-        run("search DIR/lossy.yaml --seeds 1.." + SEED_COUNT + " --recheck 0% --out DIR/base");
-        run("search DIR/lossy.yaml --seeds 1..40 --set suspect=4s --out DIR/slow");
+        run(
+                "search DIR/lossy.yaml --seeds 1.."
+                        + SEED_COUNT
+                        + " --recheck 0% --samples --out DIR/base");
+        run("search DIR/lossy.yaml --seeds 1..40 --set suspect=4s --samples --out DIR/slow");
         run("run DIR/lossy.yaml --seed " + failingSeed() + " --set suspect=4s --out DIR/well");
         run("run DIR/lossy.yaml --seed " + failingSeed() + " --out DIR/ill");
         run("sweep DIR/lossy.yaml --vary suspect=1600ms,3s --repeat 12 --out DIR/sweep");

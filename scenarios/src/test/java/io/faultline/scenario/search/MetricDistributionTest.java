@@ -10,32 +10,34 @@ import io.faultline.report.metric.Tally;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 
 /// How metrics vary from run to run.
 class MetricDistributionTest {
 
-    private static final MetricDistribution THREE_AT_SEED_5 = distribution(5, new Tally(3));
-    private static final MetricDistribution SEVEN_AT_SEED_9 = distribution(9, new Tally(7));
+    private static final Map<Long, Tally> COUNTS =
+            Map.of(5L, new Tally(3), 9L, new Tally(7), 2L, new Tally(7));
 
     private static MetricDistribution distribution(long seed, Measurement found) {
-        return MetricDistribution.of(seed, found).orElseThrow();
+        return new MetricSum(seed, found).distribution().orElseThrow();
+    }
+
+    private static MetricDistribution ofCounts(List<Long> seeds) {
+        var sum = new MetricSum(seeds.getFirst(), COUNTS.get(seeds.getFirst()));
+        seeds.stream().skip(1).forEach(seed -> sum.add(seed, COUNTS.get(seed)));
+        return sum.distribution().orElseThrow();
     }
 
     @Test
     void theLowestSeedWithTheMaximumIsChosenRegardlessOfRunOrder() {
-        var again = distribution(2, new Tally(7));
-        for (var runs :
-                List.of(
-                        List.of(THREE_AT_SEED_5, SEVEN_AT_SEED_9, again),
-                        List.of(again, THREE_AT_SEED_5, SEVEN_AT_SEED_9))) {
-            var all = MetricDistribution.merge(runs);
+        for (var seeds : List.of(List.of(5L, 9L, 2L), List.of(2L, 5L, 9L))) {
+            var all = ofCounts(seeds);
             assertThat(all.seed()).isEqualTo(2);
             assertThat(all.format(all.most())).isEqualTo("7");
             assertThat(all.format(all.values().percentile(0))).isEqualTo("3");
             assertThat(all.variesBySeed()).isTrue();
         }
-        assertThat(MetricDistribution.merge(List.of(SEVEN_AT_SEED_9, again)).variesBySeed())
-                .isFalse();
+        assertThat(ofCounts(List.of(9L, 2L)).variesBySeed()).isFalse();
     }
 
     @Test
@@ -48,6 +50,6 @@ class MetricDistributionTest {
     void ratiosArePercentagesAndAZeroDenominatorGivesNoValue() {
         var share = distribution(1, new Ratio(1, 4));
         assertThat(share.format(share.most())).isEqualTo("25 %");
-        assertThat(MetricDistribution.of(1, new Ratio(0, 0))).isEmpty();
+        assertThat(new MetricSum(1, new Ratio(0, 0)).distribution()).isEmpty();
     }
 }

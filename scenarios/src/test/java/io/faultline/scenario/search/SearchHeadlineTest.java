@@ -126,13 +126,7 @@ class SearchHeadlineTest {
         var search = new Search(Lossy.plan("1..40"), Optional.empty(), List.of());
         var summary =
                 RecordCopier.in(
-                        SearchSummary.EMPTY,
-                        "exitCodes",
-                        exitCodes,
-                        "groups",
-                        groups,
-                        "found",
-                        found);
+                        search.summary(), "exitCodes", exitCodes, "groups", groups, "found", found);
         var report = new SearchReport(search, Campaign.Ending.ALL, "test");
         return RecordCopier.in(report, "summary", summary);
     }

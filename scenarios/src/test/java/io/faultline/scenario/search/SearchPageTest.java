@@ -146,13 +146,11 @@ class SearchPageTest {
                         new TreeMap<>(),
                         found,
                         all.coverage(),
-                        all.measurements(),
-                        all.spreads(),
+                        all.metrics(),
                         all.vacuous(),
                         all.twice(),
                         all.fingerprints(),
-                        all.assertions(),
-                        all.impact());
+                        all.assertions());
         return new SearchReport(
                 report.plan(),
                 summary,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.recovery.Prevention;
 import io.faultline.report.metric.Measurement;
@@ -15,6 +16,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Coverage;
+import io.faultline.scenario.campaign.LatencyLog;
 import io.faultline.scenario.campaign.Lossy;
 import io.faultline.scenario.campaign.OutsideEvents;
 import io.faultline.scenario.campaign.RunRecord;
@@ -26,10 +28,13 @@ import io.faultline.scenario.campaign.Task;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -41,11 +46,12 @@ import java.util.stream.LongStream;
 /// Records and summaries as values.
 class SummaryTest {
 
+    private static final Search.Plan PLAN = Lossy.plan("1..40");
     private static final List<Integer> CODES = List.of(0, 0, 0, 1, 2, 3, 4, 5, 70);
 
     @Test
     @Tag("extended")
-    void mergingMindsNeitherOrderNorGrouping() {
+    void theOrderOfTheRunsDoesNotMatter() {
         for (int round = 0; round < 30; round++) {
             var random = new Random(round);
             var records = new ArrayList<RunRecord>();
@@ -55,7 +61,6 @@ class SummaryTest {
             var expected = text(inOrder(records));
             Collections.shuffle(records, random);
             assertThat(text(inOrder(records))).isEqualTo(expected);
-            assertThat(text(grouped(records, random))).isEqualTo(expected);
         }
     }
 
@@ -67,9 +72,30 @@ class SummaryTest {
             var json = record.toJson();
             assertThat(json).doesNotContain("\n");
             assertThat(RunRecord.ofJson(json).toJson()).isEqualTo(json);
-            assertThat(text(SearchSummary.of(RunRecord.ofJson(json))))
-                    .isEqualTo(text(SearchSummary.of(record)));
+            assertThat(text(inOrder(List.of(RunRecord.ofJson(json)))))
+                    .isEqualTo(text(inOrder(List.of(record))));
         }
+    }
+
+    @Test
+    void largeHistogramsGiveTheSameLogInAnyOrder() throws IOException {
+        var records = new ArrayList<RunRecord>();
+        for (long most : List.of(1_000L, 77_000_000L, 5_000_000_000L)) {
+            var latencies = Samples.of(new Random(most).longs(2000, 0, most).toArray());
+            records.add(
+                    RecordCopier.in(
+                            record(most, new Random(most)),
+                            "measurements",
+                            new LinkedHashMap<>(Map.of("detection.latency", latencies))));
+        }
+        assertThat(latencyLog(records.reversed())).isEqualTo(latencyLog(records));
+    }
+
+    private static byte[] latencyLog(List<RunRecord> records) throws IOException {
+        var metrics = inOrder(records).metrics();
+        var bytes = new ByteArrayOutputStream();
+        LatencyLog.of("test", metrics.totals(), metrics.partial(), records.size()).write(bytes);
+        return bytes.toByteArray();
     }
 
     @Test
@@ -143,30 +169,20 @@ class SummaryTest {
         var differs = first.comparedWith(second);
         assertThat(differs.exitCode()).isEqualTo(5);
         assertThat(differs.findings().firstEntry().getValue()).contains("seed 17 ");
-        assertThat(SearchSummary.of(differs).groups()).containsOnlyKeys("not repeatable");
+        assertThat(inOrder(List.of(differs)).groups()).containsOnlyKeys("not repeatable");
     }
 
     private static SearchSummary inOrder(List<RunRecord> records) {
-        return records.stream()
-                .map(SearchSummary::of)
-                .reduce(SearchSummary.EMPTY, SearchSummary::merge);
-    }
-
-    private static SearchSummary grouped(List<RunRecord> records, Random random) {
-        if (records.size() <= 1) {
-            return inOrder(records);
-        }
-        int half = 1 + random.nextInt(records.size() - 1);
-        return grouped(records.subList(0, half), random)
-                .merge(grouped(records.subList(half, records.size()), random));
+        var search = new Search(PLAN, Optional.empty(), List.of());
+        records.forEach(search::onWholeResult);
+        return search.summary();
     }
 
     private static String text(SearchSummary summary) {
-        var plan = Lossy.plan("1..40");
         var seeds = new TreeMap<String, Seeds>();
         summary.groups().forEach((name, group) -> seeds.put(name, Seeds.from(group.seed(), 1)));
         return new SearchReport(
-                        plan,
+                        PLAN,
                         summary,
                         List.of(),
                         Campaign.Ending.ALL,
@@ -194,7 +210,7 @@ class SummaryTest {
             findings.put("never \"quorum-lost\"", "at 3.000s: quorum lost of run " + seed);
         }
         SortedMap<String, SortedMap<String, Long>> coverage = new TreeMap<>();
-        coverage.put("crash", new TreeMap<>(java.util.Map.of("phase" + random.nextInt(3), 1L)));
+        coverage.put("crash", new TreeMap<>(Map.of("phase" + random.nextInt(3), 1L)));
         return new RunRecord(
                 0,
                 seed,

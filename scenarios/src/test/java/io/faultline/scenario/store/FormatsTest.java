@@ -112,6 +112,8 @@ class FormatsTest {
         // Only a campaign that was disturbed or has broken runs has these; ConclusionsTest checks
         // them.
         documented.stream().filter(List.of("status", "buildChange")::contains).forEach(found::add);
+        // Only a search of entities, or an unfinished one, has this; SampledSearchTest checks it.
+        documented.stream().filter("partialMetrics.*"::equals).forEach(found::add);
         // Only a search that was cut short has this; FirstFailureReportsTest checks it.
         documented.stream().filter("uncounted[].*"::equals).forEach(found::add);
         assertThat(found).containsExactlyInAnyOrderElementsOf(documented);

@@ -34,6 +34,7 @@ class InterimReportWriterTest {
                             return "page " + made.incrementAndGet();
                         },
                         first::countDown,
+                        SHORTEST_INTERVAL,
                         SHORTEST_INTERVAL)) {
             first.await();
             assertThat(page).content().startsWith("page ");

@@ -1,0 +1,82 @@
+package io.faultline.scenario.search;
+
+import io.faultline.scenario.campaign.Coverage;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.SearchAssertions;
+import io.faultline.scenario.search.SearchSummary.Group;
+import io.faultline.scenario.search.SearchSummary.Seen;
+
+import java.util.NavigableSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Counts the runs of a search, one at a time: everything in a [SearchSummary] but the metrics.
+final class RunCounter {
+
+    /// Enough to show that runs differ.
+    private static final int MAX_FINGERPRINTS = 2;
+
+    private final SortedMap<Integer, Long> exitCodes = new TreeMap<>();
+    private final SortedMap<String, Group> groups = new TreeMap<>();
+    private final SortedMap<String, Seen> found = new TreeMap<>();
+    private final Coverage.Sum coverage = new Coverage.Sum();
+    private final NavigableSet<String> fingerprints = new TreeSet<>();
+    private final SortedMap<String, Long> assertions = new TreeMap<>();
+    private long runCount;
+    private long failureCount;
+    private long vacuous;
+    private long twice;
+
+    /// @return what the run has that no earlier one had
+    SearchDiscovery add(RunRecord run) {
+        runCount++;
+        failureCount += run.isFailure() ? 1 : 0;
+        vacuous += run.vacuous() ? 1 : 0;
+        twice += run.twice() ? 1 : 0;
+        exitCodes.merge(run.exitCode(), 1L, Long::sum);
+        var signature = run.signature();
+        boolean isNewSignature =
+                !signature.isClean()
+                        && groups.merge(signature.text(), Group.of(run), Group::merge).count() == 1;
+        run.found()
+                .forEach((name, sentence) ->
+                        found.merge(name, new Seen(1, run.seed(), sentence), Seen::merge));
+        run.assertions().runs().forEach((name, count) -> assertions.merge(name, count, Long::sum));
+        fingerprints.add(run.fingerprint());
+        if (fingerprints.size() > MAX_FINGERPRINTS) {
+            fingerprints.removeLast();
+        }
+        return new SearchDiscovery(
+                runCount,
+                run.seed(),
+                isNewSignature ? signature.text() : "",
+                coverage.add(run.coverage()));
+    }
+
+    long runCount() {
+        return runCount;
+    }
+
+    long failureCount() {
+        return failureCount;
+    }
+
+    /// Whether a run has an unexpected finding that no counted run had.
+    boolean isFirstToFind(RunRecord run) {
+        return !found.keySet().containsAll(run.found().keySet());
+    }
+
+    SearchSummary summary(PooledMetrics metrics) {
+        return new SearchSummary(
+                exitCodes,
+                groups,
+                found,
+                coverage.total(),
+                metrics,
+                vacuous,
+                twice,
+                fingerprints,
+                new SearchAssertions(assertions));
+    }
+}
