@@ -15,6 +15,7 @@ import io.faultline.report.metric.Tally;
 import io.faultline.report.program.LogProfile;
 import io.faultline.report.verdict.Answer;
 
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -133,27 +134,38 @@ final class RunLine {
         };
     }
 
-    /// Empty unless the line is a whole JSON object of this schema.
+    /// Reads only the beginning of a line; empty unless it is that of a record of this schema.
     static Optional<Head> head(byte[] text) {
         var line = new RunLine();
         int version = 0;
         try (var json = Json.parser(text)) {
             json.nextToken();
             expect(json, JsonToken.START_OBJECT);
-            for (var name = nextField(json); name != null; name = nextField(json)) {
+            while (line.signature == null) {
+                var name = required(nextField(json), "signature");
                 switch (name) {
                     case "schemaVersion" -> version = json.getIntValue();
                     case "cell", "seed", "signature" -> line.readField(name, json);
                     default -> json.skipChildren();
                 }
             }
-            if (version != RunRecord.SCHEMA_VERSION || json.nextToken() != null) {
-                return Optional.empty();
-            }
             var key = new RunLog.Key(required(line.cell, "cell"), required(line.seed, "seed"));
-            return Optional.of(new Head(key, Signature.CLEAN.equals(line.signature)));
-        } catch (RuntimeException _) {
+            return version == RunRecord.SCHEMA_VERSION
+                    ? Optional.of(new Head(key, line.signature.isClean()))
+                    : Optional.empty();
+        } catch (JacksonException | IllegalArgumentException _) {
             return Optional.empty();
+        }
+    }
+
+    /// Whether a line is one JSON value, as a torn one is not.
+    static boolean isWhole(byte[] text) {
+        try (var json = Json.parser(text)) {
+            json.nextToken();
+            json.skipChildren();
+            return json.nextToken() == null;
+        } catch (JacksonException _) {
+            return false;
         }
     }
 

@@ -124,6 +124,7 @@ public final class RunLog implements AutoCloseable {
     public static Optional<RunRecord> find(Path file, long seed) throws IOException {
         try (var lines = lines(file)) {
             return lines.filter(line -> key(line).filter(key -> key.seed() == seed).isPresent())
+                    .filter(RunLine::isWhole)
                     .findFirst()
                     .map(line -> record(file, line));
         }
@@ -132,7 +133,7 @@ public final class RunLog implements AutoCloseable {
     /// Reads the complete records of a log that another process may be writing.
     public static void forEach(Path file, Consumer<RunRecord> reader) throws IOException {
         try (var lines = lines(file)) {
-            lines.filter(line -> key(line).isPresent())
+            lines.filter(line -> key(line).isPresent() && RunLine.isWhole(line))
                     .forEach(line -> reader.accept(record(file, line)));
         }
     }
@@ -140,7 +141,11 @@ public final class RunLog implements AutoCloseable {
     /// The seeds in a log that another process may be writing.
     public static Seeds seeds(Path file) throws IOException {
         try (var lines = lines(file)) {
-            return Seeds.of(lines.flatMap(line -> key(line).stream()).map(Key::seed).toList());
+            return Seeds.of(
+                    lines.filter(RunLine::isWhole)
+                            .flatMap(line -> key(line).stream())
+                            .map(Key::seed)
+                            .toList());
         }
     }
 
@@ -305,10 +310,12 @@ public final class RunLog implements AutoCloseable {
         channel.truncate(end);
     }
 
+    /// Damage in the rest of a line is reported when its record is used.
+    ///
     /// @param size that of the file
     private void index(byte[] line, long size) {
         var head = RunLine.head(line);
-        if (head.isEmpty()) {
+        if (head.isEmpty() || isLast(line, size) && !RunLine.isWhole(line)) {
             requireTorn(line, size);
             return;
         }
@@ -323,11 +330,15 @@ public final class RunLog implements AutoCloseable {
         end += line.length + 1;
     }
 
+    private boolean isLast(byte[] line, long size) {
+        return end + line.length + 1 >= size;
+    }
+
     /// Accepts an invalid line only if the writer was interrupted in the middle of it.
     private void requireTorn(byte[] line, long size) {
         var text = new String(line, StandardCharsets.UTF_8);
-        boolean isLast = end + line.length + 1 >= size;
-        if (!isLast || !text.startsWith(RunLine.BEGIN) && !RunLine.BEGIN.startsWith(text)) {
+        if (!isLast(line, size)
+                || !text.startsWith(RunLine.BEGIN) && !RunLine.BEGIN.startsWith(text)) {
             throw new DamagedResults(file, "invalid run record at byte " + end);
         }
     }

@@ -95,6 +95,14 @@ class RunLogTest {
                 .hasMessageContaining("corrupt");
     }
 
+    @Test
+    void aRecordThatIsDamagedAfterItsBeginningIsRefusedWhenItIsUsed() throws IOException {
+        var file = folder.resolve("runs.ndjson");
+        search(file, "1..3");
+        Files.writeString(file, Files.readString(file).replaceFirst("\"events\":", "?"));
+        assertThatThrownBy(() -> search(file, "1..3")).isInstanceOf(DamagedResults.class);
+    }
+
     /// A record is about to be appended.
     static final class Append extends Event {}
 
