@@ -120,7 +120,7 @@ final class RunLine {
 
     private static void writeCounts(JsonGenerator json, String name, Map<String, Long> counts) {
         json.writeObjectPropertyStart(name);
-        counts.forEach((key, count) -> json.writeNumberProperty(key, count.longValue()));
+        counts.forEach((key, count) -> json.writeNumberProperty(key, count));
         json.writeEndObject();
     }
 
