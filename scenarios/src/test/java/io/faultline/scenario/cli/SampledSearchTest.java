@@ -22,8 +22,6 @@ class SampledSearchTest {
     private static final String SEARCH =
             "search ../docs/examples/protocols/raft/raft.yaml --seeds 1..30";
 
-    private static final String THRESHOLD = "thresholds={ client.latency: [max<1h] }";
-
     @TempDir private static Path folder;
 
     @BeforeAll
@@ -35,7 +33,7 @@ class SampledSearchTest {
     }
 
     private static Cli search(String options) {
-        return run(SEARCH + " " + options, "--set", THRESHOLD);
+        return run(SEARCH + " " + options);
     }
 
     private static Cli run(String line, String... more) {
