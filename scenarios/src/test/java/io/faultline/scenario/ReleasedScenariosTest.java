@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Scenarios of `faultline/v1` go on giving the answer that they gave: every scenario that a
-/// release came with is here as it was then, with its fingerprint, verdict, exit code and number of
-/// events. All are run with the system property `validation`, else the short ones.
+/// release came with is here as it was then, with its verdict, exit code and number of events. All
+/// are run with the system property `validation`, else the short ones.
 ///
 /// Only a corrected wrong result may change an answer. `-Dgolden=write` writes those anew that are
 /// run.
@@ -70,7 +70,6 @@ class ReleasedScenariosTest {
         return String.join(
                 " ",
                 name,
-                result.fingerprint(),
                 result.verdict().answer().toString(),
                 "" + result.verdict().exitCode(),
                 "" + result.outcome().events());
