@@ -44,8 +44,12 @@ public record AttemptHistogram(
     /// Writes a histogram for deferred writes, and for each dependency that has measurements.
     ///
     /// @param timeouts those of the declared clients, by name
+    /// @param scope follows the heading, if the attempts are not those of every run
     public static void writeAll(
-            Map<String, Measurement> measurements, Map<String, Duration> timeouts, Html html) {
+            Map<String, Measurement> measurements,
+            Map<String, Duration> timeouts,
+            String scope,
+            Html html) {
         writeVisibility(measurements, html);
         var dependencies =
                 measurements.keySet().stream()
@@ -61,7 +65,7 @@ public record AttemptHistogram(
         if (dependencies.isEmpty()) {
             return;
         }
-        HtmlReport.section("attempts", "Latency by dependency", html);
+        HtmlReport.section("attempts", "Latency by dependency" + scope, html);
         dependencies.stream().limit(MAX_DEPENDENCIES).forEach(it -> it.write(html));
         if (dependencies.size() > MAX_DEPENDENCIES) {
             html.write(

@@ -54,7 +54,7 @@ final class ProgramReport {
         MetricsSection.writeForPrograms(result, below);
         writeSilences(run.beliefs(), below);
         AttemptHistogram.writeOfEntities(result.parts(), below);
-        AttemptHistogram.writeAll(result.measurements(), timeouts(result), below);
+        AttemptHistogram.writeAll(result.measurements(), timeouts(result), "", below);
         HtmlReport.next(result, below);
         HtmlReport.facts(result, below);
         var middle = Html.fragment();

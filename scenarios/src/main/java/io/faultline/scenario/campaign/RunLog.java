@@ -149,6 +149,18 @@ public final class RunLog implements AutoCloseable {
         }
     }
 
+    /// The lowest seed that is not clean, or else the lowest of all; 1 if the log is empty.
+    public static long exampleSeed(Path file) throws IOException {
+        try (var lines = lines(file)) {
+            return lines.flatMap(line -> RunLine.head(line).stream())
+                    .min(
+                            Comparator.comparing(RunLine.Head::isClean)
+                                    .thenComparingLong(it -> it.key().seed()))
+                    .map(it -> it.key().seed())
+                    .orElse(1L);
+        }
+    }
+
     /// Latin-1 keeps every byte, also of a line that is torn within a character.
     private static Stream<byte[]> lines(Path file) throws IOException {
         return Files.lines(file, StandardCharsets.ISO_8859_1)

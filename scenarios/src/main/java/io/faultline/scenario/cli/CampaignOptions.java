@@ -156,7 +156,8 @@ final class CampaignOptions {
                 lost.filter(_ -> !ticker.isInterrupted())
                         .ifPresent(it -> err.println("faultline: " + it.getMessage()));
                 err.println(
-                        "continue with --resume " + ShellWords.quoted(folder.path().toString()));
+                        "to continue, repeat the command with --resume "
+                                + ShellWords.quoted(folder.path().toString()));
             } else {
                 written.hints().print();
             }

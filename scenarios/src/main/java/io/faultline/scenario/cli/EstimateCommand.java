@@ -109,7 +109,7 @@ final class EstimateCommand implements Callable<Integer> {
             spec.commandLine()
                     .getErr()
                     .println(
-                            "continue with --resume "
+                            "to continue, repeat the command with --resume "
                                     + ShellWords.quoted(resultsDirectory(scenario).toString()));
             return Exit.INTERRUPTED;
         }

@@ -170,12 +170,13 @@ record ComparisonText(Comparison comparison) {
                             figure.formatValue(difference.newValue()),
                             figure.formatValue(difference.baseValue()));
         }
-        return "%s %s from %s to %s"
+        return "%s %s from %s to %s%s"
                 .formatted(
                         figure,
                         difference.change() > 0 ? "rose" : "fell",
                         figure.formatValue(difference.baseValue()),
-                        figure.formatValue(difference.newValue()));
+                        figure.formatValue(difference.newValue()),
+                        difference.pairCount() > 1 ? " in the average run" : "");
     }
 
     private static String describeRuns(StoredRuns runs) {

@@ -152,7 +152,7 @@ record DistributionTables(SearchSummary summary) {
     }
 
     /// Empty for a metric that covers every run.
-    private String describeScope(String name) {
+    String describeScope(String name) {
         var runs = summary.metrics().partial().get(name);
         return runs == null ? "" : " (only " + Quantity.count(runs, "run") + ")";
     }

@@ -8,6 +8,7 @@ import io.faultline.report.CampaignHtml.Banner;
 import io.faultline.report.Conclusion;
 import io.faultline.report.chart.CoverageCurve;
 import io.faultline.report.html.Html;
+import io.faultline.report.metric.ProgramMetrics;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.ComparedEffects;
@@ -72,12 +73,14 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         writeUnexercised(html);
         writeComposeNotes(html);
         writeOtherFindings(html);
-        new DistributionTables(report.summary()).write(html);
+        var tables = new DistributionTables(report.summary());
+        tables.write(html);
+        writePartialMetrics(html);
         AttemptHistogram.writeAll(
                 report.summary().metrics().totals(),
                 report.plan().scenario().clients().map(Clients::attemptTimeouts).orElse(Map.of()),
+                tables.describeScope(ProgramMetrics.ATTEMPT_LATENCY.key()),
                 html);
-        writePartialMetrics(html);
         report.guided()
                 .ifPresentOrElse(
                         it -> writeFeatures(it, html),
@@ -99,10 +102,11 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         long measured = report.summary().runCount() - metrics.unmeasuredRuns();
         long sampled = metrics.partial().values().stream().min(Long::compare).orElse(measured);
         if (sampled < measured) {
-            html.appendElement(
-                    "p",
-                    "The metrics of clients, detection, recovery, measure and thresholds cover %s. The others cover a sample of %s; search with --samples to measure them in every run."
-                            .formatted(Quantity.count(measured, "run"), Quantity.count(sampled)));
+            html.write(
+                    "<p class=\"note\">The metrics of clients, detection, recovery, measure and"
+                        + " thresholds cover %s. The others cover a sample of %s; search with"
+                        + " <code>--samples</code> to measure them in every run.</p>\n",
+                    Quantity.count(measured, "run"), Quantity.count(sampled));
         }
     }
 
@@ -411,6 +415,10 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         var never = report.uncoveredPhasesByFault();
         var kinds = new TreeSet<>(coverage.runs().keySet());
         kinds.addAll(never.keySet());
+        if (report.plan().scenario().topology().partitions() == 0) {
+            writeEffectiveFaults(html);
+            return;
+        }
         CampaignHtml.writeSectionHeading("Fault coverage by recovery phase", html);
         html.appendRaw("<div class=\"card\">");
         if (kinds.isEmpty()) {
@@ -433,6 +441,27 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                 html.appendCell(shade, runs == 0 ? "never" : Quantity.count(runs));
             }
         });
+        html.appendRaw("</div>\n");
+    }
+
+    /// Only a model of shards has phases of recovery.
+    private void writeEffectiveFaults(Html html) {
+        var runs = report.summary().coverage().runs();
+        if (runs.isEmpty()) {
+            return;
+        }
+        CampaignHtml.writeSectionHeading("Faults that took effect", html);
+        html.appendRaw("<div class=\"card\">");
+        html.matrix(runs.keySet())
+                .cornerCell()
+                .matrixColumns(List.of("runs"))
+                .writeRows(kind -> {
+                    long count = runs.get(kind).getOrDefault(Coverage.CALM, 0L);
+                    html.appendRowHeading(kind);
+                    html.appendCell(
+                            CampaignHtml.shadeClass((double) count / report.summary().runCount()),
+                            Quantity.count(count));
+                });
         html.appendRaw("</div>\n");
     }
 

@@ -73,16 +73,12 @@ public record Recorded(
                 return Optional.empty();
             }
             var known = RunLog.seeds(runs);
-            long wanted =
-                    seed.orElseThrow(() ->
-                            new IllegalArgumentException(
-                                    folder
-                                            + " contains a search; select one of its runs, as in"
-                                            + " --seed "
-                                            + known.ranges().stream()
-                                                    .findFirst()
-                                                    .map(range -> Long.toString(range.from()))
-                                                    .orElse("1")));
+            if (seed.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "%s contains a search; select one of its runs, as in --seed %s"
+                                .formatted(folder, RunLog.exampleSeed(runs)));
+            }
+            long wanted = seed.get();
             var run = RunLog.find(runs, wanted);
             var settings =
                     run.flatMap(RunRecord::guidance)

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The scenario file that watch mode reruns on every save, with the functions to read and parse it.
@@ -42,6 +43,9 @@ public record WatchedScenario(
     public record SeedRange(Seeds seeds, int jobs) {}
 
     private static final String JAVA_SUFFIX = ".java";
+
+    /// A setting with an extension may name a file that is yet to be written.
+    private static final Pattern FILE_NAME = Pattern.compile(".+\\.[A-Za-z]\\w*");
 
     String replayCommand(long seed) {
         return runCommand + " --seed " + seed;
@@ -71,16 +75,16 @@ public record WatchedScenario(
 
     private static Optional<Path> file(Path folder, String text) {
         try {
-            return text.isBlank()
-                    ? Optional.empty()
-                    : Optional.of(folder.resolve(text)).filter(Files::isRegularFile);
+            var file = folder.resolve(text);
+            boolean isAwaited = FILE_NAME.matcher(text).matches() && !Files.exists(file);
+            return isAwaited || Files.isRegularFile(file) ? Optional.of(file) : Optional.empty();
         } catch (InvalidPathException _) {
             return Optional.empty();
         }
     }
 
     private static Stream<Path> withRelatedSources(Path file) {
-        if (!file.toString().endsWith(JAVA_SUFFIX)) {
+        if (!file.toString().endsWith(JAVA_SUFFIX) || !Files.exists(file)) {
             return Stream.of(file);
         }
         try {

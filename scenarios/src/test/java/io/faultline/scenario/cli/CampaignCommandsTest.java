@@ -355,7 +355,7 @@ class CampaignCommandsTest {
         assertThat(lost.out()).contains("(7 counted): interrupted");
         assertThat(lost.err())
                 .contains("faultline: the cluster is on fire")
-                .contains("continue with --resume " + out("lost"));
+                .contains("repeat the command with --resume " + out("lost"));
         Cli.run(with(search, "--resume", out("lost")));
         Cli.run(with(search, "--out", out("whole")));
         assertThat(folder.resolve("lost/summary.json"))

@@ -249,6 +249,15 @@ class WatchSearchTest {
 
     @Test
     @Tag("extended")
+    void aSourceFileThatIsNamedFirstIsLoadedOnceItExists() throws Exception {
+        watch(ENTITIES.formatted("Dice.java"), "1..3");
+        assertThat(nextResult()).contains("no such file");
+
+        assertThat(save("Dice.java", dice("true"))).startsWith("CLEAN");
+    }
+
+    @Test
+    @Tag("extended")
     void anEditOfASecondSourceFileIsLoaded() throws Exception {
         var rule = "class Rule { static boolean allows(int roll) { return roll < %s; } }";
         Files.writeString(folder.resolve("Rule.java"), rule.formatted(10));
