@@ -38,6 +38,10 @@ final class MonitorCheck {
 
     private static final int PERIOD = 1 << 10;
 
+    /// For the events of nodes. Their classes were inspected, so only a library can hold a monitor
+    /// unannounced.
+    private static final int PERIOD_OF_INSPECTED = 1 << 14;
+
     private static final StackWalker STACK =
             StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
@@ -72,7 +76,8 @@ final class MonitorCheck {
     /// What keeps an event from waiting, if it is known.
     Optional<Hindrance> hindrance(PostedEvent event) {
         var passed = PASSED.get(event.code().getClass());
-        if (passed.getPlain() && !event.takesMonitors() && (++waits & PERIOD - 1) != 0) {
+        int period = event.mayLockEntity() ? PERIOD : PERIOD_OF_INSPECTED;
+        if (passed.getPlain() && !event.takesMonitors() && (++waits & period - 1) != 0) {
             return Optional.empty();
         }
         var found =

@@ -19,6 +19,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.InputCoercionException;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -176,7 +177,11 @@ final class RunLine {
             json.nextToken();
             expect(json, JsonToken.START_OBJECT);
             for (var name = nextField(json); name != null; name = nextField(json)) {
-                line.readField(name, json);
+                try {
+                    line.readField(name, json);
+                } catch (InputCoercionException e) {
+                    throw new IllegalArgumentException(invalidField(name), e);
+                }
             }
             if (json.nextToken() != null) {
                 throw new IllegalArgumentException("a line must have one run record; got more");
@@ -250,9 +255,13 @@ final class RunLine {
 
     private static <T> T required(T value, String name) {
         if (value == null) {
-            throw new IllegalArgumentException("the JSON field '" + name + "' is missing");
+            throw new IllegalArgumentException(invalidField(name));
         }
         return value;
+    }
+
+    private static String invalidField(String name) {
+        return "the JSON field '" + name + "' is missing or invalid";
     }
 
     /// Moves to the value of the next field.

@@ -303,7 +303,9 @@ public final class RunLog implements AutoCloseable {
         long size = channel.size();
         var block = ByteBuffer.allocate(BLOCK);
         var line = new ByteArrayOutputStream();
-        for (long at = 0; channel.read(block.clear(), at) > 0; at += block.position()) {
+        for (long at = 0;
+                at < size && channel.read(block.clear(), at) > 0;
+                at += block.position()) {
             var bytes = block.array();
             int from = 0;
             for (int i = 0; i < block.position(); i++) {

@@ -115,9 +115,14 @@ final class RefusingHosts {
     }
 
     private List<Symptom> findOn(List<AttemptSeries> route) {
-        var replicas = replicasOn(route);
         // The progress check sees the refusals of a single server undiluted.
-        if (replicas.size() < 2 || haveFollowers(replicas)) {
+        if (route.stream().map(AttemptSeries::callee).distinct().count() < 2
+                || route.stream().mapToInt(it -> it.countRefusalsSince(calmSince)).sum()
+                        < RefusalStreak.MIN_REFUSALS) {
+            return List.of();
+        }
+        var replicas = replicasOn(route);
+        if (haveFollowers(replicas)) {
             return List.of();
         }
         var before = Tally.NONE;

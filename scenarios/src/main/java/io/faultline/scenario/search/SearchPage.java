@@ -104,8 +104,8 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         if (sampled < measured) {
             html.write(
                     "<p class=\"note\">The metrics of clients, detection, recovery, measure and"
-                        + " thresholds cover %s. The others cover a sample of %s; search with"
-                        + " <code>--samples</code> to measure them in every run.</p>\n",
+                            + " thresholds cover %s. The others cover a sample of %s; search with"
+                            + " <code>--samples</code> to measure them in every run.</p>\n",
                     Quantity.count(measured, "run"), Quantity.count(sampled));
         }
     }

@@ -90,7 +90,7 @@ class SampledSearchTest {
         assertThat(prometheus.out())
                 .contains(
                         "fault_tolerance_measured_runs{scenario=\"raft\",metric=\"method.latency\"}"
-                            + " 20");
+                                + " 20");
         assertThat(prometheus.err()).contains("--samples");
         assertThat(run("export DIR/all --format csv").err()).isEmpty();
     }
