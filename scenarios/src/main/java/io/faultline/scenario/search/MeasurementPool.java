@@ -29,7 +29,9 @@ public final class MeasurementPool {
     private final List<ImpactDistribution> impacts = new ArrayList<>();
     private long checksum;
 
-    MeasurementPool() {}
+    MeasurementPool() {
+        // Only a search makes one.
+    }
 
     /// Adds a run that is not yet in the pool.
     ///
