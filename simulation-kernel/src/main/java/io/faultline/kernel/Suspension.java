@@ -66,10 +66,25 @@ public final class Suspension extends PostedEvent {
     ///
     /// @return what it was resumed with
     public Object await() {
+        return await(false);
+    }
+
+    /// As [#await()], but the next events run on this stack while they [never
+    /// wait][PostedEvent#mayWait]. If they end the wait, the stack is not changed at all. The order
+    /// of events is the same. An event that turns out to be unable to wait ends the run.
+    public Object awaitInPlace() {
+        return await(true);
+    }
+
+    private Object await(boolean isInPlace) {
         if (worker.interruptions != null) {
             interruptIfPending();
         }
-        worker.await(this);
+        if (isInPlace) {
+            worker.awaitInPlace(this);
+        } else {
+            worker.await(this);
+        }
         if (thrown != null) {
             throw Suspension.<RuntimeException>undeclared(thrown);
         }
