@@ -13,7 +13,7 @@ final class ActionCounter {
 
     /// Reading the stack costs about as much as twenty messages. A prime sees each action of a
     /// cycle.
-    private static final int SAMPLING_INTERVAL = 4_093;
+    private static final int SAMPLING_INTERVAL = 16_381;
 
     /// An action of Faultline's own, such as the timeout of an RPC, has no line of the user. The
     /// error then waits for this many further actions at most.

@@ -27,6 +27,10 @@ public final class FailureDetector<T extends NodeEntity> {
     private final Incarnation owner;
     private final HeartbeatDetector rule;
     private final PeerMap<Watch> watches = new PeerMap<>();
+
+    /// The result of [#live]; null if it has changed since it was last asked for.
+    private List<T> live;
+
     private PeerTask<T> onFailure = _ -> {};
     private boolean readmits;
     private int quorumSize;
@@ -141,6 +145,7 @@ public final class FailureDetector<T extends NodeEntity> {
 
     private void admit(Watch watch) {
         liveCount++;
+        live = null;
         owner.beliefs().state(watch.peer, Belief.HEALTHY);
         stateQuorum();
         checkAt(watch, watch.lastHeard + watch.tolerance.suspicion());
@@ -163,6 +168,7 @@ public final class FailureDetector<T extends NodeEntity> {
         if (watch.belief != Belief.FAILED) {
             watch.check.cancel();
             liveCount--;
+            live = null;
         }
     }
 
@@ -203,11 +209,15 @@ public final class FailureDetector<T extends NodeEntity> {
 
     /// The peers that are [live][#isLive], in the order of the scenario.
     public List<T> live() {
-        return watches.values()
-                .filter(it -> it.belief != Belief.FAILED)
-                .map(it -> it.peer)
-                .sorted()
-                .toList();
+        if (live == null) {
+            live =
+                    watches.values()
+                            .filter(it -> it.belief != Belief.FAILED)
+                            .map(it -> it.peer)
+                            .sorted()
+                            .toList();
+        }
+        return live;
     }
 
     /// Whether as many peers are live as [#quorum] asks for.
@@ -262,6 +272,7 @@ public final class FailureDetector<T extends NodeEntity> {
     private void declareFailed(Watch watch) {
         watch.belief = Belief.FAILED;
         liveCount--;
+        live = null;
         owner.beliefs().stateSuspicion(watch.peer, true);
         owner.beliefs().state(watch.peer, Belief.FAILED);
         stateQuorum();
