@@ -71,14 +71,13 @@ public final class Baseline {
     /// The median of the first successes before the first fault. Without any, it is the first
     /// decile of all successes.
     public static long usualLatencyNanos(List<TimedCall> calls, long firstFaultNanos) {
-        var successes = calls.stream().filter(TimedCall::isSuccess).toList();
         var early =
-                successes.stream()
-                        .filter(it -> it.toNanos() < firstFaultNanos)
+                calls.stream()
+                        .filter(it -> it.isSuccess() && it.toNanos() < firstFaultNanos)
                         .limit(FIRST_CALLS)
                         .toList();
         return early.isEmpty()
-                ? Latencies.of(successes).quantile(0.1)
+                ? Latencies.of(calls.stream().filter(TimedCall::isSuccess).toList()).quantile(0.1)
                 : Latencies.of(early).median();
     }
 
@@ -110,7 +109,11 @@ public final class Baseline {
     }
 
     public int countBad(List<TimedCall> some) {
-        return (int) some.stream().filter(this::isBad).count();
+        int count = 0;
+        for (var call : some) {
+            count += isBad(call) ? 1 : 0;
+        }
+        return count;
     }
 
     double badShare(List<TimedCall> some) {

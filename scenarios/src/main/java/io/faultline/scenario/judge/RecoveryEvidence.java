@@ -105,11 +105,7 @@ record RecoveryEvidence(
     }
 
     private long lastSuccess(CallSeries calls) {
-        return calls.attempts().stream()
-                .filter(TimedCall::isSuccess)
-                .mapToLong(TimedCall::toNanos)
-                .max()
-                .orElse(-1);
+        return calls.lastEndNanos(Ending.SUCCEEDED);
     }
 
     private boolean hasSucceeded(CallSeries calls) {
@@ -117,12 +113,7 @@ record RecoveryEvidence(
     }
 
     private boolean isOnlyRefused(CallSeries calls) {
-        long refusal =
-                calls.attempts().stream()
-                        .filter(it -> it.ending() == Ending.DECLINED)
-                        .mapToLong(TimedCall::toNanos)
-                        .max()
-                        .orElse(-1);
+        long refusal = calls.lastEndNanos(Ending.DECLINED);
         long success = lastSuccess(calls);
         return refusal > success && (!hasSucceeded(calls) || refusal - success > allowedWaitNanos);
     }
@@ -145,13 +136,15 @@ record RecoveryEvidence(
     }
 
     private Optional<String> describeHangingCall() {
-        return series.stream()
-                .flatMap(it -> it.attempts().stream())
-                .filter(it -> it.ending() == Ending.UNKNOWN)
-                .map(TimedCall::call)
-                .filter(this::mayBeHanging)
-                .map(it -> "%s reported no outcome of '%s'".formatted(it.client(), it))
-                .findFirst();
+        for (var calls : series) {
+            for (var it : calls.attempts()) {
+                if (it.isUnfinished() && mayBeHanging(it.call())) {
+                    return Optional.of(
+                            "%s reported no outcome of '%s'".formatted(it.client(), it.call()));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean mayBeHanging(ClientCall call) {
