@@ -26,7 +26,10 @@ final class ActionCounter {
     private final int[] counts;
     private final int maxAtOneInstant;
     private final long maxInFlight;
-    private int untilSample = SAMPLING_INTERVAL;
+
+    /// The first sample comes early, so that a run with a low limit of events has one.
+    private int untilSample = SAMPLING_INTERVAL / 4;
+
     private Runnable onSample = () -> {};
     private boolean isStorm;
     private int lastItems;
