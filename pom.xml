@@ -90,18 +90,17 @@
     <!-- The simulator beside which the benchmarks measure. -->
     <ssj.version>3.3.2</ssj.version>
 
-    <!-- The backing services and their drivers, which Maven fetches when a scenario first uses one. They run inside the simulation, so another version changes what the seeds of released scenarios do. -->
+    <!-- The backing services and their drivers, which Maven fetches when a scenario first uses one. -->
     <h2.version>2.4.240</h2.version>
-    <jedis.version>7.5.3</jedis.version>
+    <jedis.version>8.0.2</jedis.version>
     <jedis-mock.version>1.1.17</jedis-mock.version>
-    <kafka.version>4.1.1</kafka.version>
-    <mariadb-java-client.version>3.5.11</mariadb-java-client.version>
+    <kafka.version>4.4.0</kafka.version>
+    <mariadb-java-client.version>4.0.0</mariadb-java-client.version>
     <metrics-core.version>4.2.40</metrics-core.version>
-    <mongodb-driver-sync.version>5.15.0</mongodb-driver-sync.version>
+    <mongodb-driver-sync.version>5.17.0</mongodb-driver-sync.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
-    <slf4j-simple.version>1.7.36</slf4j-simple.version>
-    <snappy-java.version>1.1.10.5</snappy-java.version>
-    <zookeeper.version>3.9.6</zookeeper.version>
+    <snappy-java.version>1.1.10.13</snappy-java.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
     <!-- The native servers that come from conda-forge where none is installed. -->
     <etcd.version>3.4</etcd.version>
     <mongodb.version>8.3</mongodb.version>

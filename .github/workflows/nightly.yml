@@ -15,7 +15,7 @@ jobs:
       names: ${{ steps.list.outputs.names }}
       profiles: ${{ steps.list.outputs.profiles }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - id: list
         run: |
           echo "names=$(jq --raw-input --null-input --compact-output '[inputs]' .ci/parts)" >>"$GITHUB_OUTPUT"
@@ -30,14 +30,14 @@ jobs:
       matrix:
         part: ${{ fromJSON(needs.parts.outputs.names) }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           check-latest: true
           cache: maven
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with: { node-version: 26 }
       - name: Allow the user namespaces in which the reference runs
         if: matrix.part == 'conformance'
@@ -46,7 +46,7 @@ jobs:
         env:
           PART: ${{ matrix.part }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-${{ matrix.part }}
           path: |
@@ -58,14 +58,14 @@ jobs:
     runs-on: ubuntu-24.04-arm
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           check-latest: true
           cache: maven
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with: { node-version: 26 }
       - run: .ci/servers languages
       - run: >-
@@ -73,7 +73,7 @@ jobs:
           -Dtest=ObstacleTest,MachineCodeTest,HostContractTest,RepeatedRunsTest,NativeDurabilityTest,NativeTimeoutsTest,ContainerUsersTest,ImageProgramsTest
           -Dsurefire.failIfNoSpecifiedTests=false
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-arm64-hardware
           path: "**/target/surefire-reports"
@@ -97,8 +97,8 @@ jobs:
           - { image: "python:3.13-slim" }
           - { image: "node:26-slim" }
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -122,8 +122,8 @@ jobs:
       matrix:
         profile: ${{ fromJSON(needs.parts.outputs.profiles) }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25

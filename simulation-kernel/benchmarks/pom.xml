@@ -14,7 +14,7 @@
 
   <properties>
     <jmh.version>1.37</jmh.version>
-    <kotlin.version>2.4.21</kotlin.version>
+    <kotlin.version>2.5.0</kotlin.version>
 
     <dsol.version>4.3.2</dsol.version>
     <kalasim.version>1.3.6</kalasim.version>
