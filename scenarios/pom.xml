@@ -30,6 +30,7 @@
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-guest</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-toolchain</artifactId></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>

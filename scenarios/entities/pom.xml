@@ -24,8 +24,7 @@
         <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId></exclusion>
         <!-- For declared clients. -->
         <exclusion><groupId>com.jayway.jsonpath</groupId><artifactId>json-path</artifactId></exclusion>
-        <!-- Batik brings these for its image loaders, which charts do not use. -->
-        <exclusion><groupId>commons-io</groupId><artifactId>commons-io</artifactId></exclusion>
+        <!-- Batik brings this for its image loaders, which charts do not use. -->
         <exclusion><groupId>commons-logging</groupId><artifactId>commons-logging</artifactId></exclusion>
       </exclusions>
     </dependency>
