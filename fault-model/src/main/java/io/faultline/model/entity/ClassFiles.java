@@ -36,6 +36,11 @@ public final class ClassFiles {
         }
     }
 
+    /// The class whose file has the code of this one. The class of a lambda is named after it.
+    static Optional<Class<?>> declaringCodeOf(Class<?> type) {
+        return load(ClassDesc.of(type.getName().split("\\$\\$Lambda|/")[0]), type.getClassLoader());
+    }
+
     /// The name of a class's source file, or else of the class.
     static String sourceFile(ClassModel model) {
         return model.findAttribute(Attributes.sourceFile())

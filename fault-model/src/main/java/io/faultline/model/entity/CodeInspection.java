@@ -109,10 +109,12 @@ final class CodeInspection {
         for (var type = entity; type != NodeEntity.class; type = type.getSuperclass()) {
             inspection.include(type);
         }
-        inspection.readAll();
+        do {
+            inspection.readAll();
+            inspection.checkStaticFields();
+        } while (!inspection.pending.isEmpty());
         Stream.concat(Stream.of(entity.getNestMembers()), inspection.seen.stream())
                 .forEach(CodeInspection::rejectStrayInvariants);
-        inspection.staticFields.forEach(SharedState::requireConstant);
         return new Findings(
                 inspection.capabilities,
                 List.copyOf(inspection.libraryEscapes.values()),
@@ -134,6 +136,15 @@ final class CodeInspection {
             library = ClassFiles.isInDirectory(reading) ? null : reading;
             read(method.get().model(), method.get().file());
         }
+    }
+
+    /// An entity can call a constant's methods through an interface, without naming its class.
+    private void checkStaticFields() {
+        staticFields.forEach((field, usedAt) ->
+                SharedState.requireConstant(field, usedAt).stream()
+                        .filter(this::isOwn)
+                        .forEach(this::include));
+        staticFields.clear();
     }
 
     /// Reads the class file, because reflection fails for a class whose dependencies are missing,
@@ -166,7 +177,12 @@ final class CodeInspection {
         reading = type;
         var model = ClassFiles.read(type);
         var file = ClassFiles.sourceFile(model);
-        model.methods().forEach(method -> read(method, file));
+        // The instance methods of another entity run on its own node, and are inspected with it.
+        boolean isPeer = NodeEntity.class.isAssignableFrom(type) && !type.isAssignableFrom(entity);
+        model.methods().stream()
+                .filter(it -> !isPeer || it.flags().has(AccessFlag.STATIC))
+                .forEach(method -> read(method, file));
+        Stream.of(type.getInterfaces()).filter(this::isOwn).forEach(this::include);
     }
 
     private void read(MethodModel method, String file) {
@@ -205,6 +221,7 @@ final class CodeInspection {
                         load(access.owner().asSymbol())
                                 .ifPresent(owner ->
                                         noteStaticField(owner, access.name().stringValue()));
+                case FieldInstruction access when access.opcode() == Opcode.GETFIELD || access.opcode() == Opcode.PUTFIELD -> noteEnumConstants(access);
                 default -> {}
             }
         }
@@ -240,7 +257,8 @@ final class CodeInspection {
             capabilities.add(Capability.WORK);
         } else if (owner.isAssignableFrom(entity) && CAPABILITIES.containsKey(method)) {
             capabilities.add(CAPABILITIES.get(method));
-        } else if (!NodeEntity.class.isAssignableFrom(owner) && isOwn(owner)) {
+        } else if (!owner.isAssignableFrom(entity)
+ && (opcode != Opcode.INVOKEVIRTUAL || !NodeEntity.class.isAssignableFrom(owner)) && isOwn(owner)) {
             include(owner);
         }
         if (library == null) {
@@ -272,6 +290,19 @@ final class CodeInspection {
     private static boolean callsBackUnderMonitor(Class<?> owner, String method) {
         return List.of(ConcurrentHashMap.class, Hashtable.class, Vector.class).contains(owner)
                 || owner == Collections.class && method.startsWith("synchronized");
+    }
+
+    /// An entity can get a constant without naming it, such as from the scenario.
+    private void noteEnumConstants(FieldInstruction access) {
+        if (library != null) {
+            return;
+        }
+        var owner = load(access.owner().asSymbol()).filter(Class::isEnum);
+        if (owner.isPresent()) {
+            Stream.of(owner.get().getDeclaredFields())
+                    .filter(Field::isEnumConstant)
+                    .forEach(it -> noteStaticField(owner.get(), it.getName()));
+        }
     }
 
     private void noteStaticField(Class<?> owner, String name) {

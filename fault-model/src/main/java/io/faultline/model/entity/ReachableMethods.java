@@ -125,7 +125,7 @@ final class ReachableMethods {
     }
 
     /// The class and its superclasses, then their interfaces.
-    private static Stream<Class<?>> ancestry(Class<?> type) {
+    static Stream<Class<?>> ancestry(Class<?> type) {
         var classes =
                 Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass).toList();
         return Stream.concat(

@@ -113,7 +113,7 @@ class EntityContainmentTest {
             delimiter = '|',
             value = {
                 "Lease.standard() | Lease.java:4: an entity on a node cannot call System.nanoTime",
-                "Lease.SHARED.value++ | the static field Lease.SHARED is mutable",
+                "Lease.SHARED.value++ | the static field Lease.SHARED counts as mutable",
                 "LocalTime.now(ZoneOffset.UTC) | Node.java:7: an entity on a node cannot call"
                         + " LocalTime.now",
                 "StrictMath.random() | StrictMath.random",
