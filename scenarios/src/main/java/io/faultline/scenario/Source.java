@@ -1,9 +1,10 @@
 package io.faultline.scenario;
 
+import io.faultline.toolchain.TextFile;
+import io.faultline.toolchain.InvalidTextException;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
-import io.faultline.scenario.format.UnicodeText;
 
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -42,7 +43,7 @@ public record Source(String name, String text, Optional<Path> folder) {
             throw ScenarioException.missing(file.toString(), "no such file" + remedy(file));
         }
         try {
-            var bytes = UnicodeText.readWithinLimit(file);
+            var bytes = TextFile.readWithinLimit(file);
             if (bytes.isEmpty()) {
                 var problems = new Problems();
                 problems.add(
@@ -78,10 +79,10 @@ public record Source(String name, String text, Optional<Path> folder) {
 
     static Source of(String name, byte[] bytes) {
         try {
-            return new Source(name, UnicodeText.decode(bytes));
-        } catch (CharacterCodingException e) {
+            return new Source(name, new TextFile(name, bytes).text());
+        } catch (InvalidTextException e) {
             var problems = new Problems();
-            problems.add(Place.whole(name), "is not valid UTF-8; save the file as UTF-8");
+            problems.add(new Place(name, e.line(), e.column(), "", ""), e.problem());
             throw ScenarioException.invalid(problems);
         }
     }

@@ -309,7 +309,7 @@ class ScenarioParserTest {
 
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() -> Source.of("x.yaml", bytes))
-                .withMessage("x.yaml: is not valid UTF-8; save the file as UTF-8");
+                .withMessage("x.yaml:1:6: this is not UTF-8 text; save the file as UTF-8");
         assertThat(refusal(new Source("x.yaml", "name: a\u0007b"), Map.of()))
                 .isEqualTo("x.yaml:1:8: U+0007 is not allowed in YAML");
     }

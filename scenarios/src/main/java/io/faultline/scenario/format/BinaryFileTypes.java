@@ -13,7 +13,7 @@ final class BinaryFileTypes {
 
     private static final String SAVE_AS_CSV_HINT = "; save the sheet as CSV";
 
-    /// The description and remedy for each magic prefix.
+    /// The description and remedy for each magic prefix, which is a regular expression.
     private static final Map<String, String> DESCRIPTIONS_BY_MAGIC = new LinkedHashMap<>();
 
     static {
@@ -24,10 +24,15 @@ final class BinaryFileTypes {
         DESCRIPTIONS_BY_MAGIC.put("\u001F\u008B", "compressed by gzip; unpack it first");
         DESCRIPTIONS_BY_MAGIC.put("BZh", "compressed by bzip2; unpack it first");
         DESCRIPTIONS_BY_MAGIC.put("\u00FD7zXZ", "compressed by xz; unpack it first");
-        DESCRIPTIONS_BY_MAGIC.put("(\u00B5/\u00FD", "compressed by zstd; unpack it first");
+        DESCRIPTIONS_BY_MAGIC.put("\\(\u00B5/\u00FD", "compressed by zstd; unpack it first");
         DESCRIPTIONS_BY_MAGIC.put("PAR1", "a Parquet file; export it as CSV");
         DESCRIPTIONS_BY_MAGIC.put("SQLite format 3", "a SQLite database; export the table as CSV");
         DESCRIPTIONS_BY_MAGIC.put("%PDF-", "a PDF; copy the table into a CSV file");
+        // The type of the run record, the length of the version, and the version.
+        DESCRIPTIONS_BY_MAGIC.put(
+                "\\x00{4}[\\x05-\\x20]\\d\\.\\d+\\.\\d",
+                "the binary simulation.log of a newer Gatling; copy the percentiles from its"
+                        + " report, as in empirical(min=3ms,p50=12ms,p95=40ms,p99=90ms,max=1s)");
     }
 
     /// The description of a binary file with a remedy; empty if the file may be text.
@@ -37,7 +42,7 @@ final class BinaryFileTypes {
                         Arrays.copyOf(bytes, Math.min(16, bytes.length)),
                         StandardCharsets.ISO_8859_1);
         return DESCRIPTIONS_BY_MAGIC.entrySet().stream()
-                .filter(kind -> beginning.startsWith(kind.getKey()))
+                .filter(kind -> beginning.matches("(?s)" + kind.getKey() + ".*"))
                 .map(Map.Entry::getValue)
                 .findFirst();
     }

@@ -1,5 +1,7 @@
 package io.faultline.scenario.format;
 
+import io.faultline.toolchain.TextFile;
+import io.faultline.toolchain.InvalidTextException;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -30,15 +32,7 @@ public record DataFiles(
     ///
     /// @param name its path
     /// @param text its decoded content
-    /// @param hasUnknownEncoding whether its encoding is unknown, so that only ASCII characters are
-    ///   reliable
-    record Input(String name, byte[] bytes, String text, boolean hasUnknownEncoding) {
-
-        /// Whether a part of the text is known to be decoded correctly.
-        boolean isReliablyDecoded(String part) {
-            return !hasUnknownEncoding || part.chars().allMatch(c -> c < 128);
-        }
-    }
+    record Input(String name, String text) {}
 
     /// The base directory of a path: the working directory for `--set`, or else the scenario's.
     public Optional<Path> baseDirectory(Place named) {
@@ -49,7 +43,12 @@ public record DataFiles(
     ///
     /// @param named where the scenario names the file
     public Optional<String> readText(Place named, String file) {
-        return read(named, file, Optional.empty()).map(Input::text);
+        return read(named, file).map(Input::text);
+    }
+
+    /// Reads a file whose encoding the user cannot state, or reports a problem and returns empty.
+    Optional<Input> read(Place named, String file) {
+        return read(named, file, StandardCharsets.UTF_8, "");
     }
 
     /// Reads a file, or reports a problem and returns empty.
@@ -57,6 +56,20 @@ public record DataFiles(
     /// @param named where the scenario names the file
     /// @param encoding the name of the file's encoding, if specified
     Optional<Input> read(Place named, String file, Optional<String> encoding) {
+        Charset stated;
+        try {
+            stated = Charset.forName(encoding.orElse("UTF-8"));
+        } catch (IllegalArgumentException _) {
+            problems.add(
+                    named,
+                    "unknown encoding '%s'; use a name such as UTF-8, UTF-16 or windows-1252"
+                            .formatted(encoding.orElseThrow()));
+            return Optional.empty();
+        }
+        return read(named, file, stated, ", or set 'encoding' to its encoding, such as windows-1252");
+    }
+
+    private Optional<Input> read(Place named, String file, Charset encoding, String otherRemedy) {
         var beside = baseDirectory(named);
         if (beside.isEmpty()) {
             problems.add(
@@ -73,7 +86,7 @@ public record DataFiles(
             return Optional.empty();
         }
         try {
-            var bytes = UnicodeText.readWithinLimit(path);
+            var bytes = TextFile.readWithinLimit(path);
             if (bytes.isEmpty()) {
                 problems.add(named, path + " is too large; a file must be at most 64 MB");
                 return Optional.empty();
@@ -83,39 +96,21 @@ public record DataFiles(
                 problems.add(named, path + " is not text; it is " + foreign.get());
                 return Optional.empty();
             }
-            return Optional.of(decode(path.toString(), bytes.get(), encoding));
+            var name = path.toString();
+            return Optional.of(new Input(name, new TextFile(name, bytes.get(), encoding).text()));
         } catch (NoSuchFileException e) {
             problems.add(named, "no such file: " + path);
         } catch (AccessDeniedException e) {
             problems.add(named, path + " cannot be read: permission denied");
-        } catch (CharacterCodingException e) {
-            problems.add(named, path + " is not valid " + encoding.orElse("UTF-8"));
+        } catch (InvalidTextException e) {
+            problems.add(named, e.getMessage() + otherRemedy);
         } catch (IOException e) {
             problems.add(
                     named,
                     Files.isDirectory(path)
                             ? path + " is a directory"
                             : path + " cannot be read: " + e.getMessage());
-        } catch (IllegalArgumentException e) {
-            problems.add(
-                    named,
-                    "unknown encoding '%s'; use a name such as UTF-8, UTF-16 or windows-1252"
-                            .formatted(encoding.orElse("")));
         }
         return Optional.empty();
-    }
-
-    private static Input decode(String name, byte[] bytes, Optional<String> encoding)
-            throws CharacterCodingException {
-        if (encoding.isPresent()) {
-            var text = UnicodeText.decode(bytes, Charset.forName(encoding.get()));
-            return new Input(name, bytes, text, false);
-        }
-        try {
-            return new Input(name, bytes, UnicodeText.decode(bytes), false);
-        } catch (CharacterCodingException e) {
-            var text = new String(bytes, StandardCharsets.ISO_8859_1);
-            return new Input(name, bytes, text, true);
-        }
     }
 }

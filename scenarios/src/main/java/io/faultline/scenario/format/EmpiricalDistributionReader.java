@@ -113,12 +113,12 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
     /// The times in a file, in nanoseconds, in ascending order.
     ///
     /// @param rows only lines that contain this text are read; empty for all lines
-    /// @param options the unit, column, tag and encoding, where specified
+    /// @param options the unit, column and series, where specified
     /// @throws IllegalArgumentException if the file has no valid times
     public Optional<double[]> readSortedNanos(
             Place named, String file, Optional<String> rows, Map<String, String> options) {
         return dataFiles
-                .read(named, file, Optional.ofNullable(options.get("encoding")))
+                .read(named, file)
                 .map(input -> rows.map(text -> keepLinesContaining(text, input)).orElse(input))
                 .map(input -> {
                     try {
@@ -154,7 +154,7 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
             throw new IllegalArgumentException(
                     "%s: no line contains '%s'".formatted(input.name(), text));
         }
-        return new Input(input.name(), input.bytes(), kept, input.hasUnknownEncoding());
+        return new Input(input.name(), kept);
     }
 
     /// Parses the arguments of `empirical(…)`, or reports a problem and returns an empty map.

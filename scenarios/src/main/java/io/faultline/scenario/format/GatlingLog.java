@@ -20,10 +20,6 @@ final class GatlingLog implements LatencyFormat {
                     "(?m)^(?:[^\t\n]*\t[^\t\n]*\t)?\"?(?:RUN\"?\t(?:[^\t\n]*\t){0,3}\\d{13}\t"
                             + "|REQUEST\"?\t.*\t\\d{13}\t\\d{13}\t\"?(?:OK|KO))");
 
-    /// The type of the run record, the length of the version, and the version.
-    private static final Pattern BINARY_LOG =
-            Pattern.compile("\\x00{4}[\\x05-\\x20]\\d\\.\\d+\\.\\d");
-
     /// The end of a message that answers no request, as on a WebSocket.
     private static final String NO_END = Long.toString(Long.MIN_VALUE);
 
@@ -31,18 +27,12 @@ final class GatlingLog implements LatencyFormat {
 
     @Override
     public boolean recognises(String beginning) {
-        return BINARY_LOG.matcher(beginning).lookingAt() || TEXT_LOG.matcher(beginning).find();
+        return TEXT_LOG.matcher(beginning).find();
     }
 
     @Override
     public LatencySeries read(LatencyFile file) {
         var text = file.input().text();
-        if (BINARY_LOG.matcher(text).lookingAt()) {
-            throw new IllegalArgumentException(
-                    "is the binary simulation.log of a newer Gatling, which cannot be read; copy"
-                            + " the percentiles from its report, as in"
-                            + " empirical(min=3ms,p50=12ms,p95=40ms,p99=90ms,max=1s)");
-        }
         var samples = new LabelledSamples();
         long unanswered = 0;
         long line = 0;

@@ -43,7 +43,7 @@ public final class LatencyMatrixReader {
                     String file,
             @Setting("the unit of the numbers in the file; default: the unit in the first cell")
                     Optional<TimeUnit> unit,
-            @Setting("the encoding of the file, such as windows-1252; default: Unicode")
+            @Setting("the encoding of the file, such as windows-1252; default: UTF-8")
                     Optional<String> encoding) {}
 
     /// Whether a value names a file, as opposed to being an inline matrix.

@@ -21,5 +21,5 @@ public record TableFile(
                 Optional<Literal> start,
         @Setting("the node for each host in the file; default: n0, n1, … in order of appearance")
                 Map<String, NodeId> hosts,
-        @Setting("the encoding of the file, such as windows-1252; default: Unicode")
+        @Setting("the encoding of the file, such as windows-1252; default: UTF-8")
                 Optional<String> encoding) {}

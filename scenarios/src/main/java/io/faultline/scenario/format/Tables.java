@@ -263,18 +263,9 @@ record Tables(DataFiles inputs, Problems problems) {
                 }
                 for (int i = 0; i < rows.size(); i++) {
                     var cell = rows.get(i).get(at);
-                    if (isMissing(cell.text())) {
-                        continue;
-                    } else if (!input.isReliablyDecoded(cell.text())) {
-                        wrong(
-                                "encoding",
-                                cell.place(),
-                                "this is not valid UTF-8; save the file as UTF-8, or specify its"
-                                        + " encoding, as in file: { name: %s, encoding:"
-                                                .formatted(file.name())
-                                        + " windows-1252 }");
+                    if (!isMissing(cell.text())) {
+                        values.get(i).put(column, cell);
                     }
-                    values.get(i).put(column, cell);
                 }
             }
             layHostsOntoNodes(values);

@@ -1,7 +1,7 @@
 package io.faultline.scenario.init;
 
-import io.faultline.scenario.format.UnicodeText;
 
+import io.faultline.toolchain.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -43,17 +43,21 @@ record CommandProject(
         return project.isPresent() ? project : NodeProject.in(directory);
     }
 
-    /// The text of a file, without a byte order mark; empty if there is no such file.
+    /// The text of a file; empty if there is no such file.
+    ///
+    /// @throws IllegalArgumentException if it is not valid text
     static String readTextOrEmpty(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
-            return "";
-        }
-        var bytes = UnicodeText.readWithinLimit(file).orElse(new byte[0]);
-        try {
-            return UnicodeText.decode(bytes);
-        } catch (CharacterCodingException _) {
-            return new String(bytes, StandardCharsets.ISO_8859_1); // Only its ASCII names matter.
-        }
+        return open(file).text();
+    }
+
+    /// The same for a file that is only searched for names, and so may have any bytes.
+    static String readForSearch(Path file) throws IOException {
+        return open(file).searchableText();
+    }
+
+    private static TextFile open(Path file) throws IOException {
+        var bytes = Files.isRegularFile(file) ? TextFile.readWithinLimit(file).orElse(new byte[0]) : new byte[0];
+        return new TextFile(file.toString(), bytes);
     }
 
     /// The source files of a project, the outermost first, without those of virtual environments.

@@ -156,7 +156,7 @@ public final class CommandStack implements Stack {
                         ".go",
                         "environment-variables.json",
                         "environment-variables.yml")) {
-            var text = CommandProject.readTextOrEmpty(file);
+            var text = CommandProject.readForSearch(file);
             // In Node.js, process.env.PORT; elsewhere, the name is quoted or is a field of a
             // settings class. node-config has it as a value in a file of its own.
             usual.keySet().stream()

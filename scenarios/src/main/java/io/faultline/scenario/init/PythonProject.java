@@ -123,7 +123,7 @@ final class PythonProject {
                             CommandProject.ALL_INTERFACES + ":" + port));
         }
         for (var file : CommandProject.findSourceFiles(directory, ".py")) {
-            var found = APPLICATION_PATTERN.matcher(CommandProject.readTextOrEmpty(file));
+            var found = APPLICATION_PATTERN.matcher(CommandProject.readForSearch(file));
             if (!directory.relativize(file).toString().startsWith("test")
                     && found.find()
                     && (found.group(1) != null || packages.contains("flask"))) {

@@ -1,5 +1,6 @@
 package io.faultline.scenario.init;
 
+import io.faultline.toolchain.TextFile;
 import io.faultline.model.RecordCopier;
 import io.faultline.toolchain.ProjectModule;
 
@@ -31,10 +32,10 @@ record ServiceApi(
                         .map(it -> withBasePath(contextPath, it))
                         .toList();
         for (var file : documents) {
-            var document =
-                    OpenApiDocument.parse(
-                            new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            var content = new TextFile(file.toString(), Files.readAllBytes(file));
+            var document = OpenApiDocument.parse(content.searchableText());
             if (document.isPresent()) {
+                content.requireValid();
                 var described =
                         document.get().routes().stream().map(ServiceApi::inAnnotatedForm).toList();
                 var base =

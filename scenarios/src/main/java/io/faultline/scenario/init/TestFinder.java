@@ -313,7 +313,7 @@ final class TestFinder {
     /// The files of a volume in the project may belong to another user.
     static String readIfPossible(Path file) {
         try {
-            return CommandProject.readTextOrEmpty(file);
+            return CommandProject.readForSearch(file);
         } catch (IOException _) {
             return "";
         }

@@ -114,9 +114,9 @@ class FailureLogTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32", "windows-1252"})
-    void theEncodingIsDetected(String encoding) throws IOException {
-        var csv = "node,down,up,why\nn3,5,8,Kühlung\nn1,12.5,14,\nn2,20,,\n";
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void aByteOrderMarkStatesTheEncoding(String encoding) throws IOException {
+        var csv = "\uFEFFnode,down,up,why\nn3,5,8,Kühlung\nn1,12.5,14,\nn2,20,,\n";
         assertThat(parseAndFormatOutages(csv.getBytes(Charset.forName(encoding)), "log.csv"))
                 .isEqualTo(EXPECTED_OUTAGES);
     }
@@ -134,7 +134,7 @@ class FailureLogTest {
             throw new AssertionError("accepted");
         } catch (ScenarioException e) {
             assertThat(e.getMessage())
-                    .contains("log.csv:2:1: this is not valid UTF-8; save the file as UTF-8");
+                    .contains("log.csv:2:2: this is not UTF-8 text; save the file as UTF-8", "or set 'encoding'");
         }
     }
 

@@ -223,7 +223,7 @@ class MeasuredLatencyTest {
 
     /// As editors, shells and programs leave it that were killed or started again.
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16BE", "UTF-16LE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
     void anHdrHistogramLogIsReadFullyWithAnyEncodingOrLineEnding(String encoding)
             throws IOException {
         writeHistogramLog("plain.hlog", "");
@@ -233,7 +233,6 @@ class MeasuredLatencyTest {
         for (var same :
                 List.of(
                         text.strip(),
-                        "\uFEFF" + text,
                         text + "\n \n",
                         text.replace("\n", "\r\n"),
                         lines.get(2) + "\nRestarted\n" + lines.get(3))) {

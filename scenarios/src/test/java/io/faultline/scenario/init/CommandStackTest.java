@@ -3,6 +3,7 @@ package io.faultline.scenario.init;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,16 @@ class CommandStackTest {
                         "environment: { MONGODB_URI: mongodb://mongodb/app }",
                         "service: redis")
                 .doesNotContain("postgres");
+    }
+
+    @Test
+    void aFileThatIsParsedMustBeUtf8ButOneThatIsOnlySearchedNeedNot() throws IOException {
+        var project = Files.createDirectories(directory.resolve("shop"));
+        Files.writeString(project.resolve("server.js"), "process.env.PORT // Köln", StandardCharsets.ISO_8859_1);
+        assertThat(settingsYaml(stackFromFiles("package.json", "{}"))).contains("PORT");
+
+        Files.writeString(project.resolve("package.json"), "{\"name\": \"Köln\"}", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(this::stackFromFiles).hasMessageContaining("package.json:1:12: this is not UTF-8 text");
     }
 
     @Test

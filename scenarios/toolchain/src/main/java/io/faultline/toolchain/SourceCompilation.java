@@ -104,7 +104,9 @@ record SourceCompilation(List<Path> files, List<Path> classPath, boolean weaves)
             if (weaves) {
                 task.setProcessors(List.of(new WeaveProcessor()));
             }
-            if (!task.call()) {
+            boolean isCompiled = task.call();
+            snapshot.requireValid(parsed.paths);
+            if (!isCompiled) {
                 throw new IllegalArgumentException(
                         diagnostics.getDiagnostics().stream()
                                 .filter(it -> it.getKind() == Diagnostic.Kind.ERROR)

@@ -1,5 +1,6 @@
 package io.faultline.toolchain;
 
+import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,14 @@ final class SourceSnapshot {
             files.add(new SourceText(file, Files.readAllBytes(file)));
         }
         return files;
+    }
+
+    /// @throws InvalidTextException for the first of these files that is not valid text
+    void requireValid(Set<Path> paths) {
+        filesByDirectory.values().stream()
+                .flatMap(List::stream)
+                .filter(it -> paths.contains(it.path()))
+                .forEach(SourceText::requireValid);
     }
 
     /// The directories that have been asked for.

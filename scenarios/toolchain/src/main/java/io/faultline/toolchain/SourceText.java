@@ -12,40 +12,23 @@ import javax.tools.SimpleJavaFileObject;
 /// cannot put classes under the cache key of another text.
 final class SourceText extends SimpleJavaFileObject {
 
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-
     private final Path path;
+    private final TextFile file;
     private final String text;
 
     SourceText(Path path, byte[] content) {
         super(path.toUri(), Kind.SOURCE);
         this.path = path;
-        var decoded = decode(content);
-        this.text = decoded.startsWith(BYTE_ORDER_MARK) ? decoded.substring(1) : decoded;
+        file = new TextFile(path.getFileName().toString(), content);
+        text = file.searchableText();
     }
 
-    private static String decode(byte[] content) {
-        int mark = content.length < 2 ? 0 : ByteBuffer.wrap(content).getChar();
-        if (mark == 0xFEFF || mark == 0xFFFE) {
-            return new String(content, StandardCharsets.UTF_16);
-        }
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
-        } catch (CharacterCodingException _) {
-            return decodeWindows1252(content);
-        }
-    }
-
-    /// As in the WHATWG Encoding Standard, the five unassigned bytes stand for control characters,
-    /// so different literals stay different.
-    private static String decodeWindows1252(byte[] content) {
-        var characters = new String(content, Charset.forName("windows-1252")).toCharArray();
-        for (int i = 0; i < characters.length; i++) {
-            if (characters[i] == '\uFFFD') {
-                characters[i] = (char) Byte.toUnsignedInt(content[i]);
-            }
-        }
-        return new String(characters);
+    /// Every file of a directory is searched for its package, but only those that are compiled must
+    /// be valid.
+    ///
+    /// @throws InvalidTextException if it is not
+    void requireValid() {
+        file.requireValid();
     }
 
     Path path() {

@@ -190,8 +190,7 @@ class SourceFileTest {
         "UTF-8, false",
         "UTF-8, true",
         "UTF-16LE, true",
-        "UTF-16BE, true",
-        "windows-1252, false"
+        "UTF-16BE, true"
     })
     void sourcesMayHaveTheEncodingsOfCommonEditors(Charset encoding, boolean hasMark)
             throws Exception {
@@ -204,6 +203,25 @@ class SourceFileTest {
                 "a/Price.java",
                 (mark + "package a; interface Price { String UNIT = \"€\"; }").getBytes(encoding));
         assertThat(value("a/Main.java")).isEqualTo("é€");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Main.java", "City.java"})
+    void aCompiledFileThatIsNotUtf8IsRefusedWithItsPosition(String name) throws IOException {
+        write("Main.java", "interface Main { String VALUE = City.VALUE; }");
+        write("City.java", "interface City {\n String VALUE = \"Москва\"; }".getBytes(Charset.forName("windows-1251")));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(source(name)::compile)
+                .withMessage("City.java:2:18: this is not UTF-8 text; save the file as UTF-8");
+    }
+
+    @Test
+    void aFileThatIsNotCompiledMayHaveAnyEncoding() throws Exception {
+        write("Main.java", "public interface Main { int VALUE = 1; }");
+        write("Old.java", "class Old {} // Köln".getBytes(StandardCharsets.ISO_8859_1));
+
+        assertThat(value("Main.java")).isEqualTo(1);
     }
 
     @ParameterizedTest
