@@ -7,7 +7,6 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package io.faultline.scenario.format;
 import io.faultline.toolchain.TextFile;
 import io.faultline.toolchain.InvalidTextException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;

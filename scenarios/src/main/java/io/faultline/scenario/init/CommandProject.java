@@ -1,10 +1,7 @@
 package io.faultline.scenario.init;
 
-
 import io.faultline.toolchain.TextFile;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,6 @@ import io.faultline.model.RecordCopier;
 import io.faultline.toolchain.ProjectModule;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;

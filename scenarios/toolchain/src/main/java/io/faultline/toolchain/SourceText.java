@@ -1,9 +1,5 @@
 package io.faultline.toolchain;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 import javax.tools.SimpleJavaFileObject;
