@@ -1,7 +1,8 @@
 package io.faultline.scenario.format;
 
-import io.faultline.toolchain.TextFile;
 import io.faultline.toolchain.InvalidTextException;
+import io.faultline.toolchain.TextFile;
+
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,7 @@
 package io.faultline.scenario.init;
 
 import io.faultline.toolchain.TextFile;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.faultline.scenario.init;
 
-import io.faultline.toolchain.TextFile;
 import io.faultline.model.RecordCopier;
 import io.faultline.toolchain.ProjectModule;
+import io.faultline.toolchain.TextFile;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,18 +3,18 @@ package io.faultline.scenario.entity;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.apache.commons.math3.stat.descriptive.moment.Mean;
 import io.faultline.model.entity.NodeEntity;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 
+import org.apache.commons.math3.stat.descriptive.moment.Mean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Files;
