@@ -12,6 +12,7 @@ import io.faultline.scenario.calibrate.FitReport;
 import io.faultline.scenario.calibrate.GoodnessOfFit;
 import io.faultline.scenario.calibrate.LatencyPredictor;
 import io.faultline.scenario.calibrate.TimeoutSuggestion;
+import io.faultline.scenario.campaign.OwnFile;
 import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.EmpiricalDistributionReader;
 import io.faultline.scenario.format.Place;
@@ -186,6 +187,7 @@ final class CalibrateCommand implements Callable<Integer> {
         var report = new FitReport(written.scenario().name(), what, fit, explanations);
         out.print(json ? report.toJson() : report.formatText());
         if (page != null) {
+            OwnFile.checkReplaceable(page);
             WholeFile.write(page, report.htmlReport(source.arguments()));
         }
         return fit.isInsignificant() ? Exit.OK : Exit.MISSED;
@@ -203,7 +205,7 @@ final class CalibrateCommand implements Callable<Integer> {
             }
         }
         if (emit != null) {
-            WholeFile.check(emit);
+            OwnFile.checkReplaceable(emit);
         }
         var run = Run.of(CpuCalibration.measurementScenario(scenario), "", Version.text());
         var calibration = CpuCalibration.of(programs, run.remains().cpu());
@@ -222,8 +224,10 @@ final class CalibrateCommand implements Callable<Integer> {
             var full = ScenarioWriter.write(source.read(source.source(), calibration.overrides()));
             WholeFile.write(
                     emit,
-                    ScenarioTextEditor.withValues(source.source(), calibration.overrides(), full)
-                            .orElse(full));
+                    "# cpu settings found by 'faultline calibrate'\n"
+                            + ScenarioTextEditor.withValues(
+                                            source.source(), calibration.overrides(), full)
+                                    .orElse(full));
         }
         return calibration.costsByProgram().isEmpty() ? Exit.NOTHING : Exit.OK;
     }

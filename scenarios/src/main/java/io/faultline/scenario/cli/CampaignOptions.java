@@ -5,6 +5,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.EngineLostException;
 import io.faultline.scenario.campaign.OutsideEvents;
+import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.store.InterimReportWriter;
@@ -31,7 +32,9 @@ final class CampaignOptions {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "The output directory. Default: out/SCENARIO/${COMMAND-NAME}.")
+            description =
+                    "The output directory. Default: out/SCENARIO/${COMMAND-NAME}, numbered if it"
+                            + " exists.")
     private Path out;
 
     @Option(
@@ -71,16 +74,22 @@ final class CampaignOptions {
     /// Returns the results directory.
     ///
     /// @param scenario the name of the scenario
-    CampaignDirectory resultsDirectory(CampaignDirectory.Kind kind, String scenario) {
+    CampaignDirectory resultsDirectory(CampaignDirectory.Kind kind, String scenario)
+            throws IOException {
         if (resume != null && out != null) {
             throw new UsageException(
                     "--out must not be combined with --resume, which already sets the output"
                             + " directory");
         }
-        var path =
-                Optional.ofNullable(resume)
-                        .or(() -> Optional.ofNullable(out))
-                        .orElseGet(() -> Results.folder(scenario, kind.toString()));
+        var path = resume == null ? out : resume;
+        if (path == null) {
+            path =
+                    ResultFiles.claim(
+                            Results.folder(scenario, kind.toString()),
+                            it ->
+                                    ResultFiles.isEmpty(it)
+                                            || new CampaignDirectory(it, kind).isFalseStart());
+        }
         return new CampaignDirectory(path, kind);
     }
 
@@ -96,7 +105,10 @@ final class CampaignOptions {
             if (resume != null) {
                 checkResumable(folder, plan);
             }
-            var log = resume == null ? folder.begin(plan) : folder.resume(plan);
+            var log =
+                    resume == null
+                            ? folder.begin(plan, Results.moveReporter(spec.commandLine().getErr()))
+                            : folder.resume(plan);
             buildGuard.writeManifest(folder.path());
             return log;
         } catch (IllegalArgumentException e) {

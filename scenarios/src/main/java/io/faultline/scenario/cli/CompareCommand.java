@@ -1,6 +1,7 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.report.WholeFile;
+import io.faultline.scenario.campaign.OwnFile;
 import io.faultline.scenario.compare.ChangeCondition;
 import io.faultline.scenario.compare.ComparedMetric;
 import io.faultline.scenario.compare.Comparison;
@@ -84,6 +85,7 @@ final class CompareCommand implements Callable<Integer> {
                             conditions.stream().map(ChangeCondition::parse).toList(),
                             figures.stream().map(ComparedMetric::new).toList());
             if (page != null) {
+                OwnFile.checkReplaceable(page);
                 WholeFile.write(page, comparison.toHtml());
             }
             spec.commandLine()

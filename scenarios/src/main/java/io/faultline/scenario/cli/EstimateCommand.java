@@ -84,7 +84,7 @@ final class EstimateCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description =
                     "The output directory, which also holds partial results. Default:"
-                            + " out/SCENARIO/estimate.")
+                            + " out/SCENARIO/estimate, numbered if it exists.")
     private Path out;
 
     @Option(
@@ -99,6 +99,8 @@ final class EstimateCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
+    private Path directory;
+
     @Override
     public Integer call() throws IOException {
         var scenario = source.read();
@@ -110,7 +112,7 @@ final class EstimateCommand implements Callable<Integer> {
                     .getErr()
                     .println(
                             "to continue, repeat the command with --resume "
-                                    + ShellWords.quoted(resultsDirectory(scenario).toString()));
+                                    + ShellWords.quoted(directory.toString()));
             return Exit.INTERRUPTED;
         }
         var out = spec.commandLine().getOut();
@@ -120,7 +122,7 @@ final class EstimateCommand implements Callable<Integer> {
             printEstimate(scenario, found, out);
         }
         out.flush();
-        progress.printHint("results: " + reportFile(scenario));
+        progress.printHint("results: " + reportFile());
         return found.probability() > 0 ? Exit.OK : Exit.NOTHING;
     }
 
@@ -136,10 +138,15 @@ final class EstimateCommand implements Callable<Integer> {
         }
         try {
             var peril = RareEvent.of(event, scenario);
+            directory = resume == null ? out : resume;
+            if (directory == null) {
+                directory = Results.newFolder(scenario.name(), "estimate");
+            }
             try (var made = openLog(scenario, peril)) {
                 var found = estimate(scenario, peril, made);
-                writeReport(buildReport(scenario, Optional.of(found), true), scenario);
+                writeReport(buildReport(scenario, Optional.of(found), true));
                 made.markComplete();
+                Results.list(directory, spec.commandLine().getErr());
                 return found;
             }
         } catch (IllegalArgumentException e) {
@@ -151,12 +158,12 @@ final class EstimateCommand implements Callable<Integer> {
         }
     }
 
-    private Path reportFile(Scenario scenario) {
-        return resultsDirectory(scenario).resolve(EstimatePage.NAME);
+    private Path reportFile() {
+        return directory.resolve(EstimatePage.NAME);
     }
 
-    private void writeReport(EstimatePage page, Scenario scenario) throws IOException {
-        WholeFile.write(reportFile(scenario), page.render(Optional.empty()));
+    private void writeReport(EstimatePage page) throws IOException {
+        WholeFile.write(reportFile(), page.render(Optional.empty()));
     }
 
     private EstimatePage buildReport(
@@ -168,17 +175,16 @@ final class EstimateCommand implements Callable<Integer> {
         return new EstimatePage(scenario.name(), found, isComplete, command, Version.text());
     }
 
-    private Path resultsDirectory(Scenario scenario) {
-        return Optional.ofNullable(resume)
-                .or(() -> Optional.ofNullable(out))
-                .orElseGet(() -> Results.folder(scenario.name(), "estimate"));
-    }
-
     private SplittingLog openLog(Scenario scenario, RareEvent peril) throws IOException {
         int split = plain ? 0 : runs;
         if (resume == null) {
             return SplittingLog.begin(
-                    resultsDirectory(scenario), scenario, peril, split, Version.text());
+                    directory,
+                    scenario,
+                    peril,
+                    split,
+                    Version.text(),
+                    Results.moveReporter(spec.commandLine().getErr()));
         }
         others.checkStoredVersions(resume, SplittingLog.readVersionStamp(resume));
         return SplittingLog.resume(resume, scenario, peril, split, Version.text());
@@ -224,16 +230,16 @@ final class EstimateCommand implements Callable<Integer> {
                                 false);
         try (var _ =
                 new InterimReportWriter(
-                        reportFile(scenario),
+                        reportFile(),
                         () -> soFar.get().render(Optional.of(howFar.get())),
-                        () -> ticker.remark("partial results: " + reportFile(scenario)))) {
+                        () -> ticker.remark("partial results: " + reportFile()))) {
             return plain
                     ? RareEventEstimate.byMonteCarlo(
                             scenario, peril, runs * repeat, Optional.of(log), count)
                     : RareEventEstimate.bySplitting(
                             scenario, peril, runs, repeat, Optional.of(log), count);
         } catch (CancellationException e) {
-            writeReport(soFar.get(), scenario);
+            writeReport(soFar.get());
             throw e;
         }
     }

@@ -7,6 +7,7 @@ import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.StabilisationBound;
 import io.faultline.scenario.campaign.LocalEngine;
+import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.explain.Advice;
 import io.faultline.scenario.explain.ExplainPage;
 import io.faultline.scenario.explain.ExplainReport;
@@ -27,7 +28,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -136,7 +136,8 @@ final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "The output directory. Default: out/SCENARIO/explained.")
+            description =
+                    "The output directory. Default: out/SCENARIO/explained, numbered if it exists.")
     private Path folder;
 
     @Option(names = "--json", description = "Prints one JSON object.")
@@ -147,6 +148,9 @@ final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         check();
+        if (folder != null) {
+            ResultFiles.EXPLANATION.check(folder);
+        }
         source.defaultToLatestFailure();
         var meant = source.read();
         var err = spec.commandLine().getErr();
@@ -185,7 +189,7 @@ final class ExplainCommand implements Callable<Integer> {
                 analyses
                         ? Optional.<ProgramExplanation>empty()
                         : ProgramExplanation.of(result.comparedWith(source.passingRuns()));
-        Results.prepare(results(meant));
+        Results.prepare(folder == null ? Results.folder(meant.scenario().name()) : folder);
         return explain(meant, original, subject.get(), evidence);
     }
 
@@ -230,17 +234,17 @@ final class ExplainCommand implements Callable<Integer> {
 
     private void show(RunSource.Meant meant, ProgramExplanation explanation, Advice advice)
             throws IOException {
-        var results = results(meant);
+        var results = makeDirectory(meant);
         var text = explanation.toText(meant.command(), lines, advice);
         var data = explanation.toJson(meant.command(), advice);
-        Results.prepare(results);
+
         WholeFile.write(results.resolve("explain.txt"), text);
         WholeFile.write(results.resolve("explain.json"), data);
         var page =
                 WholeFile.write(
                         results.resolve("explain.html"),
                         explanation.toHtml(meant.command(), advice));
-        Files.deleteIfExists(results.resolve("cascade.dot")); // of an earlier explanation
+
         Results.list(results, spec.commandLine().getErr());
         var shown = isBrief() ? explanation.toBriefText(meant.command(), lines, advice) : text;
         print(json ? data : Launcher.rewriteReproduceLines(Path.of(""), shown), page);
@@ -294,8 +298,9 @@ final class ExplainCommand implements Callable<Integer> {
             }
             var explanation = explain(meant, original, subject, trials, engine, isOver);
             var report = new ExplainReport(explanation, advice, meant.command(), lines);
-            var page = write(report, results(meant));
-            Results.list(results(meant), spec.commandLine().getErr());
+            var results = makeDirectory(meant);
+            var page = write(report, results);
+            Results.list(results, spec.commandLine().getErr());
             ticker.silence();
             boolean isInterrupted = ticker.isInterrupted();
             var text = isBrief() ? report.briefText() : report.text();
@@ -371,9 +376,13 @@ final class ExplainCommand implements Callable<Integer> {
         return HowFar.of("explain " + Quantity.count(runs, "run"), "{\"runs\":" + runs + "}");
     }
 
-    private Path results(RunSource.Meant meant) {
-        return Optional.ofNullable(folder)
-                .orElseGet(() -> Results.folder(meant.scenario().name(), "explained"));
+    private Path makeDirectory(RunSource.Meant meant) throws IOException {
+        if (folder == null) {
+            return Results.newFolder(meant.scenario().name(), "explained");
+        }
+        Results.prepare(folder);
+        ResultFiles.EXPLANATION.clear(folder);
+        return folder;
     }
 
     private static Path write(ExplainReport report, Path results) throws IOException {
@@ -381,12 +390,10 @@ final class ExplainCommand implements Callable<Integer> {
         WholeFile.write(results.resolve("explain.json"), report.json());
         var page = results.resolve("explain.html");
         WholeFile.write(page, new ExplainPage(report).html());
-        var drawing = results.resolve("cascade.dot");
+
         var consequences = report.explanation().consequences();
         if (consequences.isPresent()) {
-            WholeFile.write(drawing, consequences.get().dot());
-        } else {
-            Files.deleteIfExists(drawing); // of an earlier explanation, perhaps of another run
+            WholeFile.write(results.resolve("cascade.dot"), consequences.get().dot());
         }
         return page;
     }

@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.campaign.OwnFile;
 import io.faultline.scenario.export.ExportFormat;
 
 import picocli.CommandLine.Command;
@@ -60,6 +61,7 @@ final class ExportCommand implements Callable<Integer> {
             format.write(results, printed, this::note);
             printed.flush();
         } else {
+            OwnFile.checkReplaceable(out);
             WholeFile.write(out, to -> format.write(results, to, this::note));
         }
         return Exit.OK;

@@ -70,7 +70,8 @@ final class FilesCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "A new or empty directory. Default: a directory in out/SCENARIO/files.")
+            description =
+                    "A new or empty directory. Default: a new directory in out/SCENARIO/files.")
     private Path directory;
 
     @Spec private CommandSpec spec;
@@ -82,9 +83,7 @@ final class FilesCommand implements Callable<Integer> {
         checkAgainstScenario(meant.scenario());
         var to = directory == null ? defaultDirectory(meant.scenario()) : directory;
         Results.prepare(to);
-        if (directory == null) {
-            FileTree.createOrClear(to);
-        }
+
         // The copy is visible only once the replay is known to be the recorded run.
         var part = to.resolve(UUID.randomUUID() + ".part");
         try {
@@ -132,9 +131,9 @@ final class FilesCommand implements Callable<Integer> {
         }
     }
 
-    private Path defaultDirectory(Scenario scenario) {
+    private Path defaultDirectory(Scenario scenario) throws IOException {
         var moment = at == null ? "crash-" + crash : "at-" + SimTime.of(at);
-        return Results.folder(
+        return Results.newFolder(
                 scenario.name(), "files", "seed-%s-%s-%s".formatted(scenario.seed(), host, moment));
     }
 

@@ -92,7 +92,7 @@ final class OpenCommand implements Callable<Integer> {
 
     private static boolean isReport(Path file) {
         var name = file.getFileName().toString();
-        return name.endsWith(".html") && !name.equals(ResultsIndex.NAME);
+        return name.endsWith(".html") && !ResultsIndex.NAMES.contains(name);
     }
 
     private static FileTime lastModified(Path file) {

@@ -1,6 +1,7 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.report.WholeFile;
+import io.faultline.scenario.campaign.OwnFile;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -28,6 +29,13 @@ record OutputFileArgument(Path path) {
             case "2" -> Optional.of(err);
             default -> Optional.empty();
         };
+    }
+
+    /// Refuses to replace an ordinary file that Faultline did not write.
+    void checkReplaceable() throws IOException {
+        if (Files.exists(path) && descriptorNumber().isEmpty()) {
+            OwnFile.checkReplaceable(path);
+        }
     }
 
     /// Writes a text to a file that has no [#standardStreamWriter].

@@ -244,7 +244,7 @@ record ProjectInitializer(Path directory, Optional<CurlCommand> curl) {
         if (!failures.isEmpty()) {
             failures.forEach(line -> print.accept("failed", line));
             print.accept(
-                    "logs", "" + draft.writeLogs(Results.folder(draft.scenarioName(), "init")));
+                    "logs", "" + draft.writeLogs(Results.newFolder(draft.scenarioName(), "init")));
         } else {
             draft.describePassedTrial()
                     .ifPresent(it -> print.accept("ready", "without faults, " + it));

@@ -1,5 +1,6 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.index.ResultsIndex;
 
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /// Where results go.
 final class Results {
@@ -28,6 +30,11 @@ final class Results {
         return Path.of((isWritable ? out : Elsewhere.FOLDER).toString(), below);
     }
 
+    /// A new folder for results, so that earlier ones are kept.
+    static Path newFolder(String... below) throws IOException {
+        return ResultFiles.claim(folder(below), ResultFiles::isEmpty);
+    }
+
     /// Made once for each process, and only if it is needed.
     private static final class Elsewhere {
         static final Path FOLDER = make();
@@ -41,12 +48,17 @@ final class Results {
         }
     }
 
+    /// Says where earlier results were moved.
+    static Consumer<Path> moveReporter(PrintWriter err) {
+        return aside -> err.println("faultline: moved the earlier results to " + aside);
+    }
+
     /// Has the list of all results know of new ones. Without it, they are there all the same.
     static void list(Path folder, PrintWriter err) {
         try {
             ResultsIndex.regenerate(folder);
         } catch (IOException e) {
-            err.println("faultline: cannot add these results to out/index.html: " + e.getMessage());
+            err.println("faultline: cannot add these results to the index: " + e.getMessage());
         }
     }
 

@@ -14,6 +14,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.calibrate.CpuCalibration;
 import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.DirectoryLock;
+import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.store.BuildManifest;
 import io.faultline.scenario.store.CampaignDirectory;
@@ -29,7 +30,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
@@ -100,6 +100,12 @@ final class RunCommand implements Callable<Integer> {
                             + " directory with --out");
         }
         Results.prepare(folder == null ? Results.folder(scenario.name()) : folder);
+        if (folder != null) {
+            ResultFiles.RUN.check(folder);
+        }
+        if (junit != null) {
+            new OutputFileArgument(junit).checkReplaceable();
+        }
         var gauge = progress.progressStyle();
         var build = BuildManifest.of(Stream.of(scenario));
         try (var _ = folder == null ? null : DirectoryLock.acquire(folder);
@@ -122,7 +128,8 @@ final class RunCommand implements Callable<Integer> {
             if (uncharged.isPresent()) {
                 watch.aside(() -> err.println("  note  cpu: " + uncharged.get()));
             }
-            var results = write(scenario, run);
+            var results = makeDirectory(scenario, build, run);
+            RunResults.write(scenario, run, results);
             build.write(results);
             if (junit != null) {
                 write(JUnitXml.of(run.result()), new OutputFileArgument(junit), watch);
@@ -169,14 +176,17 @@ final class RunCommand implements Callable<Integer> {
                 && OwnCode.culprit(failure).isEmpty();
     }
 
-    private Path write(Scenario scenario, Run run) throws IOException {
-        var result = run.result();
+    private Path makeDirectory(Scenario scenario, BuildManifest build, Run run) throws IOException {
+        if (folder != null) {
+            ResultFiles.RUN.clear(folder);
+            return folder;
+        }
         var results =
-                Optional.ofNullable(folder)
-                        .orElseGet(() ->
-                                Results.folder(
-                                        scenario.name(), result.fingerprint().substring(0, 12)));
-        RunResults.write(scenario, run, results);
+                ResultFiles.claim(
+                        Results.folder(
+                                scenario.name(), run.result().fingerprint().substring(0, 12)),
+                        it -> RunResults.areOf(scenario, build, it));
+        ResultFiles.RUN.check(results);
         return results;
     }
 

@@ -7,6 +7,7 @@ import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioSchema;
 import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.campaign.OwnFile;
 import io.faultline.scenario.campaign.TextColumns;
 import io.faultline.scenario.preset.Presets;
 
@@ -82,6 +83,7 @@ final class ScenarioCommand implements Runnable {
             out.print(text);
         } else {
             var run = "./faultline run " + source.arguments();
+            OwnFile.checkReplaceable(page);
             WholeFile.write(page, new ScenarioPage(source.read(), text, run).renderHtml());
             out.println(page);
         }

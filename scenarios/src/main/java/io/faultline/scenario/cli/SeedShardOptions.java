@@ -83,7 +83,7 @@ final class SeedShardOptions {
         }
     }
 
-    /// Validates the `--merge` directories before the output directory is cleared.
+    /// Validates the `--merge` directories before earlier results are moved.
     private void checkMergeDirectories(Path results) throws IOException {
         for (var path : merged) {
             if (!Files.exists(path)) {

@@ -5,6 +5,7 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.campaign.DirectoryLock;
+import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.shrink.Shrink;
 import io.faultline.scenario.shrink.ShrinkReport;
@@ -16,10 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -60,7 +61,8 @@ final class ShrinkCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "The output directory. Default: out/SCENARIO/shrunk.")
+            description =
+                    "The output directory. Default: out/SCENARIO/shrunk, numbered if it exists.")
     private Path folder;
 
     @Option(names = "--json", description = "Prints one JSON object.")
@@ -84,9 +86,15 @@ final class ShrinkCommand implements Callable<Integer> {
             return Exit.NOTHING;
         }
         var results =
-                Optional.ofNullable(folder)
-                        .orElseGet(() -> Results.folder(meant.scenario().name(), "shrunk"));
+                folder == null ? Results.newFolder(meant.scenario().name(), "shrunk") : folder;
+        if (Files.exists(results.resolve("result.json"))) {
+            throw new UsageException(
+                    results
+                            + " contains the results of a single run; choose another directory with"
+                            + " --out");
+        }
         Results.prepare(results);
+        ResultFiles.SHRINK.check(results);
 
         var engine = jobs.engine();
         var runs = new AtomicInteger();
@@ -112,6 +120,7 @@ final class ShrinkCommand implements Callable<Integer> {
                                 return System.nanoTime() - start >= budget.toNanos();
                             });
             var report = new ShrinkReport(shrunk.orElseThrow());
+            ResultFiles.SHRINK.clear(results);
             var file = report.write(results);
             Results.list(results, err);
             ticker.silence();

@@ -9,6 +9,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.OutsideEvents;
+import io.faultline.scenario.campaign.OwnFile;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.check.MetricScope;
@@ -258,7 +259,7 @@ final class TuneCommand extends CellsCommand {
                                 MeasuredCells.withMeasuringThresholds(
                                         cells, scenario, asked.comparedMetrics())));
         if (emit != null) {
-            WholeFile.check(emit);
+            OwnFile.checkReplaceable(emit);
         }
         if (defaults.announcesCost()) {
             printNote(

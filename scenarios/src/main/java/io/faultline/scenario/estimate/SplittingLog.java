@@ -9,6 +9,7 @@ import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.DirectoryLock;
 import io.faultline.scenario.campaign.Fields;
 import io.faultline.scenario.campaign.PlanNormalizer;
+import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.campaign.VersionStamp;
 import io.faultline.scenario.estimate.RareEventEstimate.Step;
 
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,18 +53,24 @@ public final class SplittingLog implements AutoCloseable {
         this.channel = channel;
     }
 
-    /// Starts a log in a directory, replacing any completed estimate.
+    /// Starts a log in a directory. A completed estimate there is moved aside.
     ///
     /// @param version the Faultline version
+    /// @param moved is told where the earlier estimate is now
     /// @throws IllegalArgumentException if the directory has an unfinished estimate
     /// @throws DirectoryLock.InUse if another command is using the directory
     public static SplittingLog begin(
-            Path folder, Scenario scenario, RareEvent peril, int runs, String version)
+            Path folder,
+            Scenario scenario,
+            RareEvent peril,
+            int runs,
+            String version,
+            Consumer<Path> moved)
             throws IOException {
         return lockAndOpen(
                 folder,
                 file -> {
-                    requireNoUnfinishedEstimate(file);
+                    makeWay(folder, moved);
                     return new VersionStamp(List.of(version))
                                     .applyTo(formatPlanLine(scenario, peril, runs))
                             + "\n";
@@ -121,13 +129,15 @@ public final class SplittingLog implements AutoCloseable {
         }
     }
 
-    private static void requireNoUnfinishedEstimate(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            return;
-        }
-        var lines = Files.readAllLines(file);
-        if (lines.size() > 1 && !lines.getLast().equals(COMPLETION_MARKER)) {
-            var folder = file.getParent();
+    private static void makeWay(Path folder, Consumer<Path> moved) throws IOException {
+        ResultFiles.ESTIMATE.check(folder);
+        var file = folder.resolve(FILE_NAME);
+        var lines = Files.exists(file) ? Files.readAllLines(file) : List.<String>of();
+        if (lines.size() <= 1) {
+            ResultFiles.ESTIMATE.clear(folder);
+        } else if (lines.getLast().equals(COMPLETION_MARKER)) {
+            moved.accept(ResultFiles.ESTIMATE.moveAside(folder));
+        } else {
             throw new IllegalArgumentException(
                     ("%s contains an unfinished estimate; continue with --resume %s, or choose"
                                     + " another directory with --out")

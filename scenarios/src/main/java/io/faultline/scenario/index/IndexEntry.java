@@ -40,6 +40,7 @@ record IndexEntry(Path directory, Kind kind, FileTime lastModified) {
         SEARCH("summary.json", "summary.html"),
         SWEEP("sweep.json", "sweep.html"),
         TUNE("tune.json", "tune.html"),
+        ESTIMATE("ascents.ndjson", "estimate.html"),
         SHRINK("shrunk.txt", "shrunk.html"),
         EXPLANATION("explain.json", "explain.html"),
         /// A search or a sweep that is still running, or was killed.
@@ -121,6 +122,14 @@ record IndexEntry(Path directory, Kind kind, FileTime lastModified) {
                     "still running, or can be continued with --resume");
         }
         var head = readHead();
+        if (kind == Kind.ESTIMATE) {
+            return new Outcome(
+                    "neutral",
+                    "estimate",
+                    "",
+                    "",
+                    flattenJson(head.split("\n", 2)[0]).getOrDefault("event", ""));
+        }
         if (kind == Kind.SHRINK) {
             var lines = head.lines().toList();
             var about = lines.isEmpty() ? new String[] {""} : lines.getFirst().split(", seed ");

@@ -5,6 +5,7 @@ import io.faultline.report.CampaignHtml.Banner;
 import io.faultline.report.WholeFile;
 import io.faultline.report.html.Html;
 import io.faultline.report.text.Quantity;
+import io.faultline.scenario.campaign.OwnFile;
 import io.faultline.scenario.search.FirstFailureReports;
 
 import java.io.IOException;
@@ -33,8 +34,9 @@ import java.util.stream.StreamSupport;
 /// command.
 public record ResultsIndex(Path directory) {
 
-    /// The name of the page.
-    public static final String NAME = "index.html";
+    /// The names of the page. The second is for a directory in which the first is the user's, as
+    /// when a static site generator exports to `out`.
+    public static final List<String> NAMES = List.of("index.html", "index.faultline.html");
 
     /// The default results directory.
     public static final Path DEFAULT_DIRECTORY = Path.of("out");
@@ -58,7 +60,15 @@ public record ResultsIndex(Path directory) {
     ///
     /// @return the page
     public Path write() throws IOException {
-        return WholeFile.write(directory.resolve(NAME), render());
+        var page = directory.resolve(NAMES.getFirst());
+        var other = directory.resolve(NAMES.getLast());
+        if (Files.exists(page, LinkOption.NOFOLLOW_LINKS) && !OwnFile.isOwn(page)) {
+            page = other;
+            OwnFile.checkReplaceable(page);
+        } else if (OwnFile.isOwn(other)) {
+            Files.deleteIfExists(other);
+        }
+        return WholeFile.write(page, render());
     }
 
     /// The results of the run that failed last. For a search, this is its failure with the lowest

@@ -5,6 +5,7 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Sketch;
+import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.campaign.SearchAssertions;
 import io.faultline.scenario.campaign.Seeds;
 
@@ -57,13 +58,24 @@ public final class ScenarioAssertions {
         return SearchAssertions.ofEntities(run);
     }
 
+    /// Each failure gets a new directory, because tests may share the method that asserts.
     private static void report(Scenario scenario, long seed) {
-        var results = SeedRun.resultsRoot().resolve(scenario.name());
+        var caller =
+                StackWalker.getInstance()
+                        .walk(frames ->
+                                frames.dropWhile(it ->
+                                                it.getClassName()
+                                                        .equals(ScenarioAssertions.class.getName()))
+                                        .findFirst())
+                        .orElseThrow();
         try {
+            var results =
+                    ResultFiles.claim(
+                            SeedRun.testDirectory(caller.getClassName(), caller.getMethodName()),
+                            _ -> false);
             var file =
                     Files.writeString(
-                            Files.createDirectories(results).resolve("scenario.yaml"),
-                            ScenarioWriter.write(scenario));
+                            results.resolve("scenario.yaml"), ScenarioWriter.write(scenario));
             new SeedRun(file, seed, results.resolve("seed-" + seed)).assertExpectationsHold();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

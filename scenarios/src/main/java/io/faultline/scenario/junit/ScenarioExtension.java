@@ -47,11 +47,14 @@ final class ScenarioExtension implements TestTemplateInvocationContextProvider {
                         .scenario();
         var given = context.getConfigurationParameter(SEEDS_PARAMETER).orElse(test.seeds());
         var seeds = given.isBlank() ? Seeds.from(scenario.seed(), 1) : Seeds.parse(given);
+        // Overloads, inherited nested classes and parameterized classes share a class and a name.
         var results =
-                SeedRun.resultsRoot()
-                        .resolve(
-                                context.getRequiredTestClass().getName().replace('$', '.'),
-                                context.getRequiredTestMethod().getName());
+                SeedRun.testDirectory(
+                        context.getRequiredTestClass().getName(),
+                        "%s-%08x"
+                                .formatted(
+                                        context.getRequiredTestMethod().getName(),
+                                        context.getUniqueId().hashCode()));
         return StreamSupport.stream(seeds.spliterator(), false)
                 .map(seed ->
                         new SeedTest(

@@ -2,6 +2,7 @@ package io.faultline.scenario.junit;
 
 import io.faultline.model.runtime.disk.FileTree;
 import io.faultline.report.text.ShellWords;
+import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.cli.Main;
 
 import java.io.IOException;
@@ -16,9 +17,13 @@ import java.nio.file.Path;
 /// @param resultsDirectory the directory for the results, which are kept only if the run fails
 record SeedRun(Path scenarioFile, long seed, Path resultsDirectory) {
 
-    /// Where the results of tests go, in the build directory of Maven or Gradle.
-    static Path resultsRoot() {
-        return Path.of(Files.exists(Path.of("pom.xml")) ? "target" : "build", "faultline-results");
+    /// Where the results of a test go, in the build directory of Maven or Gradle.
+    static Path testDirectory(String className, String test) {
+        return Path.of(
+                Files.exists(Path.of("pom.xml")) ? "target" : "build",
+                "faultline-results",
+                className.replace('$', '.'),
+                test.replaceAll("[^\\w-]", "_"));
     }
 
     /// @throws AssertionError unless all expectations held
@@ -44,8 +49,12 @@ record SeedRun(Path scenarioFile, long seed, Path resultsDirectory) {
 
     void deleteResults() throws IOException {
         if (Files.isDirectory(resultsDirectory)) {
-            FileTree.createOrClear(resultsDirectory);
-            Files.delete(resultsDirectory);
+            ResultFiles.RUN.deleteFromOwn(resultsDirectory);
+            Files.deleteIfExists(resultsDirectory.resolve(TestLauncher.FILE_NAME));
+            if (ResultFiles.isEmpty(resultsDirectory)) {
+                FileTree.createOrClear(resultsDirectory);
+                Files.delete(resultsDirectory);
+            }
         }
     }
 

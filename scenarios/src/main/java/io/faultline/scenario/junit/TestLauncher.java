@@ -18,12 +18,14 @@ import java.util.stream.Stream;
 /// The class path is too long to print, so it goes into an argument file of the `java` launcher.
 final class TestLauncher {
 
+    static final String FILE_NAME = "faultline.args";
+
     private TestLauncher() {}
 
     /// Writes the argument file into a directory, and returns the command, which works in any
     /// working directory.
     static String prepareLaunchCommand(Path directory) throws IOException {
-        var file = Files.createDirectories(directory).toAbsolutePath().resolve("faultline.args");
+        var file = Files.createDirectories(directory).toAbsolutePath().resolve(FILE_NAME);
         var java = Path.of(System.getProperty("java.home"), "bin", "java");
         var command = ShellWords.quoted(java.toString()) + " " + ShellWords.quoted("@" + file);
         var arguments =

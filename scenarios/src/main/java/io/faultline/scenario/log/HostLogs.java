@@ -17,23 +17,17 @@ import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /// Writes the logs of the simulated programs to `hosts/` in a run's results directory: `merged.log`
 /// for all hosts and, per host, `start-N.stdout` and `start-N.stderr` for each start of the program
 /// and `crash-N.txt` for the unsynced changes that each crash discarded. Entities may be numerous,
 /// so they get these files only for the starts in which they log something.
 public final class HostLogs implements Closeable {
-
-    private static final Pattern LOG_FILE_NAME =
-            Pattern.compile(
-                    "(merged\\.log|start-\\d+\\.std(out|err)|crash-\\d+\\.txt)(\\..*\\.part)?");
 
     private final Path hostsDirectory;
     private final boolean skipsSilentStarts;
@@ -48,13 +42,13 @@ public final class HostLogs implements Closeable {
         mergedLog = new LogFile(hostsDirectory.resolve("merged.log"));
     }
 
-    /// Writes the logs, replacing those of an earlier run. A run without real programs has no logs.
+    /// Writes the logs. A run without real programs has no logs.
     ///
     /// @return the `hosts` directory
     public static Path write(Trace trace, List<DiskLoss> losses, boolean isOfEntities, Path results)
             throws IOException {
         var hosts = results.resolve("hosts");
-        removeOldLogs(hosts);
+
         if (!trace.has(ProgramStarted.class) && !trace.has(Printed.class)) {
             return hosts;
         }
@@ -69,42 +63,6 @@ public final class HostLogs implements Closeable {
             logs.finishAllFiles();
         }
         return hosts;
-    }
-
-    /// Removes only files that match Faultline's log names, because `--out` may name a directory in
-    /// which the user keeps an unrelated `hosts`.
-    private static void removeOldLogs(Path hosts) throws IOException {
-        if (!Files.isDirectory(hosts)) {
-            return;
-        }
-        List<Path> entries;
-        try (var tree = Files.walk(hosts.resolve("."), 2)) {
-            entries = tree.skip(1).toList();
-        }
-        boolean hasRemoved = false;
-        for (var entry : entries) {
-            if (LOG_FILE_NAME.matcher(entry.getFileName().toString()).matches()
-                    && !Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-                Files.delete(entry);
-                hasRemoved = true;
-                removeIfEmpty(entry.getParent());
-            }
-        }
-        if (hasRemoved) {
-            removeIfEmpty(hosts);
-        }
-    }
-
-    private static void removeIfEmpty(Path directory) throws IOException {
-        if (directory.endsWith(".") || Files.isSymbolicLink(directory)) {
-            return;
-        }
-        try (var entries = Files.list(directory)) {
-            if (entries.findAny().isPresent()) {
-                return;
-            }
-        }
-        Files.delete(directory);
     }
 
     /// Creates a host's directory, escaping the name to a single path element. Only adapters can

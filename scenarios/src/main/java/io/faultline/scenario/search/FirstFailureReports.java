@@ -5,6 +5,7 @@ import io.faultline.report.HtmlReport;
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.campaign.Campaign;
+import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.program.InputCopies;
 import io.faultline.toolchain.CacheEntry;
@@ -36,24 +37,9 @@ public final class FirstFailureReports {
     private static final String SEED_PREFIX = "seed-";
     private static final String REPORT_FILE = "report.html";
 
-    /// The files and directories that a failure may have.
-    private static final List<String> OUTPUT_NAMES =
-            List.of(
-                    REPORT_FILE,
-                    GuidedScenarios.NAME,
-                    InputCopies.DIRECTORY_NAME,
-                    "inputs.json",
-                    "machine.json",
-                    "scenario.resolved.yaml",
-                    "result.json",
-                    "events.ndjson",
-                    "events.ndjson.gz",
-                    "detector.csv",
-                    "junit.xml",
-                    "repro.txt",
-                    "error.txt",
-                    "hist",
-                    "hosts");
+    /// What a failure may have besides the files of a run.
+    private static final List<String> INPUT_NAMES =
+            List.of(GuidedScenarios.NAME, InputCopies.DIRECTORY_NAME);
 
     private final Path folder;
     private final Writer writer;
@@ -187,15 +173,11 @@ public final class FirstFailureReports {
                 .toList();
     }
 
-    /// Deletes the reports of an earlier search, leaving unrelated files in place.
-    public static void deleteReports(Path folder) throws IOException {
-        deleteReports(folder, Set.of());
-    }
-
     private static void deleteReports(Path folder, Set<String> kept) throws IOException {
         for (var place : seedDirectories(folder)) {
             if (!kept.contains(place.getFileName().toString())) {
-                for (var name : OUTPUT_NAMES) {
+                ResultFiles.RUN.deleteFromOwn(place);
+                for (var name : INPUT_NAMES) {
                     CacheEntry.deleteRecursively(place.resolve(name));
                 }
                 deleteIfEmpty(place);

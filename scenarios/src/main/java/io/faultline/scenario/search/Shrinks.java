@@ -6,11 +6,8 @@ import io.faultline.scenario.shrink.Shrink;
 import io.faultline.scenario.shrink.ShrinkReport;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -72,30 +69,6 @@ public record Shrinks(LocalEngine engine, Duration budget) {
         for (Map.Entry<String, ShrinkReport> shrunk : report.shrunk().entrySet()) {
             long seed = report.summary().groups().get(shrunk.getKey()).seed();
             shrunk.getValue().write(folder.resolve(SearchReport.shrunkDirectory(seed)));
-        }
-    }
-
-    /// Deletes what an earlier search has shrunk, and nothing else that may be there.
-    public static void delete(Path folder) throws IOException {
-        var all = folder.resolve(SearchReport.SHRUNK_DIRECTORY);
-        for (var one : in(all, "seed-*")) {
-            for (var file : in(one, "{shrunk.yaml,shrunk.txt,shrunk.html,*Test.java}")) {
-                Files.delete(file);
-            }
-            if (Files.isDirectory(one) && in(one, "*").isEmpty()) {
-                Files.delete(one);
-            }
-        }
-    }
-
-    private static List<Path> in(Path folder, String names) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (var found = Files.newDirectoryStream(folder, names)) {
-            var list = new ArrayList<Path>();
-            found.forEach(list::add);
-            return list;
         }
     }
 }

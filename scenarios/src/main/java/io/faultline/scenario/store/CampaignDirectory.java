@@ -8,10 +8,10 @@ import io.faultline.scenario.campaign.DirectoryLock;
 import io.faultline.scenario.campaign.Fields;
 import io.faultline.scenario.campaign.LatencyLog;
 import io.faultline.scenario.campaign.PlanNormalizer;
+import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.VersionStamp;
 import io.faultline.scenario.search.FirstFailureReports;
-import io.faultline.scenario.search.PoolFile;
 import io.faultline.scenario.search.SearchPage;
 import io.faultline.scenario.search.SearchReport;
 import io.faultline.scenario.search.Shrinks;
@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The output directory of a campaign (a search, sweep or tuning): the plan, `runs.ndjson` with one
@@ -44,12 +45,14 @@ public record CampaignDirectory(Path path, Kind kind) {
     /// The type of a campaign, with the names of its files.
     public enum Kind {
         SEARCH(
+                ResultFiles.SEARCH,
                 "scenario.resolved.yaml",
                 "summary.json",
                 "summary.txt",
                 LatencyLog.NAME,
                 SearchPage.NAME),
         SWEEP(
+                ResultFiles.SWEEP,
                 "plan.ndjson",
                 "sweep.json",
                 "runs.csv",
@@ -57,8 +60,9 @@ public record CampaignDirectory(Path path, Kind kind) {
                 "samples.csv",
                 LatencyLog.NAME,
                 SweepPage.NAME),
-        TUNE("plan.ndjson", "tune.json", "tuned.yaml", "tune.html");
+        TUNE(ResultFiles.TUNE, "plan.ndjson", "tune.json", "tuned.yaml", "tune.html");
 
+        private final ResultFiles files;
         private final String planFile;
         private final String resultsFile;
         private final List<String> otherReportFiles;
@@ -66,7 +70,8 @@ public record CampaignDirectory(Path path, Kind kind) {
         /// @param planFile the file that specifies the runs
         /// @param resultsFile the file that records how the campaign ended
         /// @param otherReportFiles the other report files
-        Kind(String planFile, String resultsFile, String... otherReportFiles) {
+        Kind(ResultFiles files, String planFile, String resultsFile, String... otherReportFiles) {
+            this.files = files;
             this.planFile = planFile;
             this.resultsFile = resultsFile;
             this.otherReportFiles = List.of(otherReportFiles);
@@ -145,16 +150,16 @@ public record CampaignDirectory(Path path, Kind kind) {
         return path.resolve(kind.otherReportFiles.getLast());
     }
 
-    /// Begins a campaign, discarding the runs of a finished one in the same directory.
+    /// Begins a campaign. A finished one in the same directory is moved aside.
     ///
     /// @param plan everything that the runs depend on, except their seeds
+    /// @param moved is told where the earlier campaign is now
     /// @throws IllegalArgumentException if the directory holds an unfinished campaign, or the
     ///   results of a single run
     /// @throws DirectoryLock.InUse if another command is using the directory
-    public RunLog begin(String plan) throws IOException {
+    public RunLog begin(String plan, Consumer<Path> moved) throws IOException {
         return openLocked(() -> {
-            deleteFinishedCampaign();
-            Files.deleteIfExists(path.resolve(PoolFile.NAME));
+            makeWay(moved);
             write(kind.planFile, ScenarioPathRewriter.toRelative(path, plan));
             return RunLog.open(path.resolve(RUNS_FILE));
         });
@@ -177,32 +182,35 @@ public record CampaignDirectory(Path path, Kind kind) {
         RunLog open() throws IOException;
     }
 
-    /// Deletes the files of a finished campaign.
-    private void deleteFinishedCampaign() throws IOException {
+    /// Whether a campaign was begun here, but ended before it had any result.
+    public boolean isFalseStart() throws IOException {
+        var runs = path.resolve(RUNS_FILE);
+        return Files.exists(runs)
+                && Files.size(runs) == 0
+                && Files.notExists(resultsFile())
+                && FirstFailureReports.first(path).isEmpty();
+    }
+
+    private void makeWay(Consumer<Path> moved) throws IOException {
         if (Files.exists(path.resolve(Recorded.RESULT))) {
             throw new IllegalArgumentException(
                     path
                             + " contains the results of a single run; choose another directory with"
                             + " --out");
         }
-        var runs = path.resolve(RUNS_FILE);
-        if (Files.exists(runs) && Files.size(runs) > 0) {
-            if (!isFinished()) {
-                throw new IllegalArgumentException(
-                        "%s contains an unfinished %s; %s"
-                                .formatted(path, kind.noun(), resumeHint()));
-            }
-            Files.delete(resultsFile());
-            for (var name : kind.otherReportFiles) {
-                Files.deleteIfExists(path.resolve(name));
-            }
-            Shrinks.delete(path);
-            FirstFailureReports.deleteReports(path);
-            Files.delete(runs);
+        if (!isCampaignDirectory(path) || isFalseStart()) {
+            kind.files.clear(path);
+            return;
         }
+        if (!isFinished()) {
+            kind.files.check(path);
+            throw new IllegalArgumentException(
+                    "%s contains an unfinished %s; %s".formatted(path, kind.noun(), resumeHint()));
+        }
+        moved.accept(kind.files.moveAside(path));
     }
 
-    /// Resumes a campaign, and deletes its results file because it is unfinished again.
+    /// Resumes a campaign, and deletes its reports because it is unfinished again.
     ///
     /// @param plan the plan with which the campaign was begun
     /// @throws IllegalArgumentException if there is no campaign, or it has a different plan
@@ -213,6 +221,9 @@ public record CampaignDirectory(Path path, Kind kind) {
             checkPlan(plan);
             var log = RunLog.resume(path.resolve(RUNS_FILE));
             Files.deleteIfExists(resultsFile());
+            for (var name : kind.otherReportFiles) {
+                Files.deleteIfExists(path.resolve(name));
+            }
             recordVersions(VersionStamp.in(plan));
             return log;
         });

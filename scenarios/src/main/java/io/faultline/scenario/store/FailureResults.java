@@ -7,6 +7,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.LocalEngine;
+import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.search.FirstFailureReports;
 import io.faultline.scenario.search.GuidedScenarios;
@@ -46,6 +47,7 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
         var replay = settings.isPresent() ? REPLAY_COMMAND : run.result().replay();
         var result = RecordCopier.in(run.result(), "version", version, "replay", replay);
         var scenario = scenario(seed, settings);
+        ResultFiles.RUN.deleteFromOwn(directory);
         RunResults.write(scenario, new Run(result, run.remains()), directory);
         Files.delete(directory.resolve("repro.txt")); // It names the working directory.
         BuildManifest.of(Stream.of(scenario)).write(directory);

@@ -4,7 +4,6 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.execution.MachineInputs;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -39,8 +38,6 @@ public final class MachineLog {
                                     latestInputs.get().processor(),
                                     List.copyOf(openedFiles)));
             earlier.map(own::union).orElse(own).write(folder);
-        } else if (!isResumed) {
-            Files.deleteIfExists(folder.resolve(MachineManifest.NAME));
         }
     }
 }

@@ -11,8 +11,10 @@ import io.faultline.scenario.log.HostLogs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 
 /// Writes the results directory of one run, which `replay`, `explain`, `logs` and `compare` read.
@@ -37,18 +39,31 @@ public final class RunResults {
                         () ->
                                 WholeFile.write(
                                         directory.resolve(CampaignDirectory.Kind.SEARCH.planFile()),
-                                        ScenarioPathRewriter.toRelative(
-                                                directory, ScenarioWriter.write(scenario)))));
+                                        resolvedText(scenario, directory))));
         var machine = run.remains().machine().map(MachineManifest::of);
         if (machine.isPresent()) {
             machine.get().write(directory);
-        } else {
-            Files.deleteIfExists(directory.resolve(MachineManifest.NAME));
         }
         if (run.failure().isPresent()) {
             var trace = new StringWriter();
             run.failure().get().printStackTrace(new PrintWriter(trace));
             WholeFile.write(directory.resolve("error.txt"), trace.toString());
         }
+    }
+
+    /// Whether a directory has the results of this scenario and build. Runs with one fingerprint
+    /// may differ in their checks, and so in their verdicts.
+    public static boolean areOf(Scenario scenario, BuildManifest build, Path directory)
+            throws IOException {
+        var file = directory.resolve(CampaignDirectory.Kind.SEARCH.planFile());
+        return Files.isRegularFile(file)
+                && Arrays.equals(
+                        Files.readAllBytes(file),
+                        resolvedText(scenario, directory).getBytes(StandardCharsets.UTF_8))
+                && BuildManifest.in(directory).flatMap(it -> it.describeChanges(build)).isEmpty();
+    }
+
+    private static String resolvedText(Scenario scenario, Path directory) {
+        return ScenarioPathRewriter.toRelative(directory, ScenarioWriter.write(scenario));
     }
 }

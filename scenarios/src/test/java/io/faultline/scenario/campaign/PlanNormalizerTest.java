@@ -44,7 +44,8 @@ class PlanNormalizerTest {
     void aSettingMissingFromAStoredPlanIsComparedAsItsDefault(CampaignDirectory.Kind kind)
             throws IOException {
         var folder = new CampaignDirectory(path, kind);
-        folder.begin(storedPlanText(kind, scenarioWithout(ANSWER_TIMEOUT_SETTING))).close();
+        folder.begin(storedPlanText(kind, scenarioWithout(ANSWER_TIMEOUT_SETTING)), _ -> {})
+                .close();
         folder.resume(storedPlanText(kind, CURRENT_SCENARIO)).close();
         var other =
                 storedPlanText(
@@ -64,7 +65,8 @@ class PlanNormalizerTest {
                         storedPlanText(
                                 kind,
                                 CURRENT_SCENARIO.replace(
-                                        name, name + "about: one of three crashes\n")))
+                                        name, name + "about: one of three crashes\n")),
+                        _ -> {})
                 .close();
         folder.resume(
                         storedPlanText(
@@ -75,7 +77,7 @@ class PlanNormalizerTest {
     @Test
     void anUnparsableStoredPlanCountsAsADifferentPlan() throws IOException {
         var folder = new CampaignDirectory(path, CampaignDirectory.Kind.SEARCH);
-        folder.begin("phases: [").close();
+        folder.begin("phases: [", _ -> {}).close();
         assertThatThrownBy(() -> folder.resume(CURRENT_SCENARIO))
                 .hasMessageContaining("has different settings");
     }

@@ -447,6 +447,7 @@ class CampaignCommandsTest {
         assertThat(shrunk).isDirectoryContaining(Files::isDirectory);
         Cli.run("search", file, "--set", "suspect=4s", "--seeds", "1..3", "--out", out("search"));
         assertThat(shrunk.toFile().listFiles()).containsExactly(note.toFile());
+        assertThat(folder.resolve("search-2/shrunk")).isDirectoryContaining(Files::isDirectory);
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /// Whoever is killed while it writes leaves the old file or the new one, and not half of it: no
 /// file of results is written to where it stands.
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 class ReplacedFilesTest {
 
     @TempDir private Path folder;
+    @TempDir private Path links;
 
     @ParameterizedTest
     @CsvSource(
@@ -54,6 +56,8 @@ class ReplacedFilesTest {
                     continue; // It has no results.
                 }
                 var identity = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+                // The link keeps the file system from giving this identity to a later file.
+                Files.createLink(links.resolve(UUID.randomUUID().toString()), file);
                 written.put(folder.relativize(file).toString(), identity);
             }
         }

@@ -141,7 +141,7 @@ class RareEventEstimateTest {
                         throw new CancellationException();
                     }
                 };
-        try (var log = SplittingLog.begin(folder, scenario, peril, 5, "1")) {
+        try (var log = SplittingLog.begin(folder, scenario, peril, 5, "1", _ -> {})) {
             assertThatThrownBy(() -> estimate(scenario, peril, plain, Optional.of(log), interrupt))
                     .isInstanceOf(CancellationException.class);
         }
@@ -150,7 +150,7 @@ class RareEventEstimateTest {
         int before = Files.readAllLines(file).size();
         assertThat(before).isBetween(3, 40); // of 41 if nothing is split, else of 21
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> SplittingLog.begin(folder, scenario, peril, 5, "1"))
+                .isThrownBy(() -> SplittingLog.begin(folder, scenario, peril, 5, "1", _ -> {}))
                 .withMessageContaining("continue with --resume");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> SplittingLog.resume(folder, scenario.withSeed(2), peril, 5, "1"))
@@ -161,7 +161,6 @@ class RareEventEstimateTest {
             log.markComplete();
         }
         assertThat(Files.readAllLines(file)).hasSize((plain ? 40 : 20) + 2);
-        SplittingLog.begin(folder, scenario, peril, 5, "1").close();
     }
 
     private static RareEventEstimate estimate(

@@ -113,6 +113,19 @@ class ResultsIndexTest {
     }
 
     @Test
+    void aPageOfTheUserIsKeptAndTheIndexGetsAnotherName() throws IOException {
+        var site = Files.writeString(folder.resolve("index.html"), "<h1>my site</h1>");
+        new ResultsIndex(folder).write();
+        var index = new ResultsIndex(folder).write();
+        assertThat(site).hasContent("<h1>my site</h1>");
+        assertThat(index).hasFileName("index.faultline.html").content().contains("No results");
+
+        Files.delete(site);
+        assertThat(new ResultsIndex(folder).write()).isEqualTo(site);
+        assertThat(index).doesNotExist();
+    }
+
+    @Test
     void anEmptyDirectoryGetsAnIndexWithoutRows() throws IOException {
         assertThat(writeIndexAndReadRows()).isEmpty();
         assertThat(folder.resolve("index.html")).content().contains("No results yet.");

@@ -1,7 +1,11 @@
 package io.faultline.scenario.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+
+import io.faultline.scenario.Sketch;
+import io.faultline.scenario.Source;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,6 +103,26 @@ class ScenarioExtensionTest {
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isEqualTo(1);
         return output;
+    }
+
+    @Test
+    void twoAssertionsOnOneScenarioKeepTheirOwnResults() {
+        var sketch = Sketch.of(Source.of(Path.of(SCENARIO_DIRECTORY + "violated.yaml")));
+        var first = reportOfFailure(sketch.with("about", "the first variant"));
+        var second = reportOfFailure(sketch.with("about", "the second variant"));
+
+        assertThat(first.resolveSibling("scenario.resolved.yaml"))
+                .content()
+                .contains("the first variant");
+        assertThat(second.resolveSibling("scenario.resolved.yaml"))
+                .content()
+                .contains("the second variant");
+    }
+
+    private static Path reportOfFailure(Sketch sketch) {
+        var failure = catchThrowable(() -> ScenarioAssertions.assertHolds(sketch, "7"));
+        return Path.of(
+                URI.create(failure.getMessage().replaceAll("(?s).*\nreport: (\\S+).*", "$1")));
     }
 
     @Test

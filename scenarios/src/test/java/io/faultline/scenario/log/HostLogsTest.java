@@ -6,6 +6,7 @@ import io.faultline.kernel.Retelling;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.scenario.campaign.ResultFiles;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,19 +48,20 @@ class HostLogsTest {
     void aRerunLeavesNothingOfTheEarlierRun() throws IOException {
         writeHostLogs("one", "two");
         Files.createFile(results.resolve("hosts/two/crash-1.txt"));
+        ResultFiles.RUN.deleteFromOwn(results);
         writeHostLogs("two");
         assertThat(entries("hosts")).containsExactly("merged.log", "two");
         assertThat(entries("hosts/two")).containsExactly("start-1.stderr", "start-1.stdout");
 
-        writeHostLogs();
+        ResultFiles.RUN.deleteFromOwn(results);
         assertThat(results).isEmptyDirectory();
     }
 
     @Test
-    void writingLogsKeepsTheUsersOwnFiles() throws IOException {
+    void deletingLogsKeepsTheUsersOwnFiles() throws IOException {
         writeHostLogs("one");
         var own = Files.createFile(results.resolve("hosts/one/inventory.yaml"));
-        writeHostLogs();
+        ResultFiles.RUN.deleteFromOwn(results);
 
         assertThat(own).exists();
     }

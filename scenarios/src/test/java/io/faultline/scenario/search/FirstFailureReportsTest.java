@@ -50,8 +50,7 @@ class FirstFailureReportsTest {
                 pages.put(place.relativize(file).toString(), Files.readString(file));
             }
         }
-        FirstFailureReports.deleteReports(place);
-        assertThat(place).isEmptyDirectory();
+
         return pages;
     }
 

@@ -38,11 +38,11 @@ class CampaignFolderTest {
     @Test
     void resultsThatAreDamagedDoNotLetTheRunsBeDiscarded() throws IOException {
         var folder = new CampaignDirectory(path, CampaignDirectory.Kind.SEARCH);
-        folder.begin("plan").close();
+        folder.begin("plan", _ -> {}).close();
         Files.writeString(path.resolve("runs.ndjson"), "{}\n");
         for (var torn : new String[] {"", "{\"schemaVer", "{}", "[]", "\u0000"}) {
             Files.writeString(path.resolve("summary.json"), torn);
-            assertThatThrownBy(() -> folder.begin("plan"))
+            assertThatThrownBy(() -> folder.begin("plan", _ -> {}))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageStartingWith(path.resolve("summary.json") + " is corrupt")
                     .hasMessageContaining("--resume " + path)
@@ -53,10 +53,10 @@ class CampaignFolderTest {
 
     @Test
     void aSweepDoesNotTakeTheFolderOfASearch() throws IOException {
-        new CampaignDirectory(path, CampaignDirectory.Kind.SEARCH).begin("plan").close();
+        new CampaignDirectory(path, CampaignDirectory.Kind.SEARCH).begin("plan", _ -> {}).close();
         Files.writeString(path.resolve("runs.ndjson"), "{}\n");
         var sweep = new CampaignDirectory(path, CampaignDirectory.Kind.SWEEP);
-        assertThatThrownBy(() -> sweep.begin("plan"))
+        assertThatThrownBy(() -> sweep.begin("plan", _ -> {}))
                 .hasMessageContaining("already contains a search");
         assertThatThrownBy(() -> sweep.resume("plan")).hasMessageContaining("no sweep found");
     }

@@ -220,7 +220,7 @@ class SweepTest {
         try (var log =
                 resume
                         ? folder.resume(plan.storedDescription("test"))
-                        : folder.begin(plan.storedDescription("test"))) {
+                        : folder.begin(plan.storedDescription("test"), _ -> {})) {
             new Campaign(new ParameterSweep(plan), log, new LocalEngine(threads), Optional.empty())
                     .run();
             folder.write(new SweepReport(plan, log, "test", OutsideEvents.NONE), true);
