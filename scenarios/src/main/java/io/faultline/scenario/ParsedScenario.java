@@ -20,8 +20,6 @@ import java.util.function.Consumer;
 /// A parsed scenario together with its YAML tree and the source position of each setting, so that
 /// tools can point at a setting, or change it and parse the file again.
 ///
-/// @param implied the defaults of an older format version that differ from the newest, as YAML
-///   values by path
 /// @param settings the settings of the real system whose preset the scenario uses, under that
 ///   system's own names
 /// @param tree the file with the command line's overrides, before parameters and the preset are
@@ -30,7 +28,6 @@ import java.util.function.Consumer;
 public record ParsedScenario(
         Scenario scenario,
         SettingLocations places,
-        Map<String, String> implied,
         Map<String, ParameterValue> settings,
         Mapping tree,
         Optional<Path> folder) {

@@ -1,6 +1,5 @@
 package io.faultline.scenario;
 
-import io.faultline.scenario.check.PermanentCrashWarning;
 import io.faultline.scenario.check.ScenarioChecks;
 import io.faultline.scenario.client.ClientDefaults;
 import io.faultline.scenario.client.ProgramClients;
@@ -8,7 +7,6 @@ import io.faultline.scenario.compose.ComposePrograms;
 import io.faultline.scenario.entity.EntityDefaults;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.DataFiles;
-import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.FormerKeys;
 import io.faultline.scenario.format.LatencyMatrixReader;
 import io.faultline.scenario.format.Parameters;
@@ -43,6 +41,9 @@ import java.util.stream.Stream;
 public final class ScenarioParser {
     static final String PARAMS = "params";
     static final String API_VERSION = "apiVersion";
+
+    /// The values of `apiVersion` that a file may have.
+    public static final List<String> VERSIONS = List.of(Scenario.API_VERSION, V1Migration.VERSION);
 
     static final List<String> KEYS =
             Arrays.stream(Scenario.class.getRecordComponents())
@@ -145,30 +146,24 @@ public final class ScenarioParser {
 
     /// Reads a tree that already has the command line's settings.
     ParsedScenario read(Mapping changed, Optional<Path> folder, Problems problems) {
-        var moved =
-                version(changed).isNewest()
-                        ? ProgramClients.moveToPrograms(changed, problems)
-                        : changed;
+        V1Migration.requireModel(changed, problems);
+        var moved = ProgramClients.moveToPrograms(changed, problems);
         var filled =
                 Parameters.fill(
                         ClientDefaults.escapePlaceholders(moved), PARAMS, RESERVED, problems);
         var inputs = new DataFiles(folder, problems, remarks);
-        var version = version(filled);
-        var binder = new Binder(problems, inputs, version);
+        var binder = new Binder(problems, inputs);
         var preset = Presets.expandPreset(filled, inputs);
         ProgramLibraries.requireFor(preset, problems);
-        var system = version.isNewest() ? withPrograms(preset, inputs) : preset;
-        var whole = withRoundTrips(system, inputs, problems);
-        var scenario = binder.bind(Scenario.class, ofToday(whole, version), "scenario");
+        var whole = withRoundTrips(withPrograms(preset, inputs), inputs, problems);
+        var scenario = binder.bind(Scenario.class, V1Migration.apply(whole), "scenario");
         new ScenarioChecks(binder.bindings(), vocabulary, problems).checkFileNames();
         if (!problems.isEmpty()) {
             throw ScenarioException.invalid(problems);
         }
-        PermanentCrashWarning.warningFor(scenario.orElseThrow()).ifPresent(remarks);
         return new ParsedScenario(
                 scenario.orElseThrow(),
                 SettingLocations.of(whole),
-                binder.implied(),
                 Presets.givenParameters(filled, folder),
                 changed,
                 folder);
@@ -182,31 +177,6 @@ public final class ScenarioParser {
                         .orElseThrow(() -> ScenarioException.invalid(inputs.problems()));
         return ClientDefaults.applyDefaults(
                 new ProgramPaths(inputs).preprocess(new EntityDefaults(inputs).apply(composed)));
-    }
-
-    /// The version of the format that a file is of; the newest if it says none that there is.
-    static FormatVersion version(Mapping scenario) {
-        return FormerDefaults.VERSIONS.stream()
-                .filter(version -> isOf(scenario, version))
-                .findFirst()
-                .orElse(FormerDefaults.VERSIONS.getFirst());
-    }
-
-    /// What an older file says and leaves out is a scenario of today once it has been read.
-    private static Mapping ofToday(Mapping scenario, FormatVersion version) {
-        return isOf(scenario, version)
-                ? scenario.with(
-                        API_VERSION,
-                        new Scalar(
-                                scenario.get(API_VERSION).get().place(),
-                                version.newestName(),
-                                Yaml.Type.TEXT))
-                : scenario;
-    }
-
-    private static boolean isOf(Mapping scenario, FormatVersion version) {
-        return scenario.get(API_VERSION).orElse(null) instanceof Scalar(_, var name, _)
-                && name.equals(version.name());
     }
 
     /// The scenario with the round trips that are in a file, if it names one. Of the regions in the

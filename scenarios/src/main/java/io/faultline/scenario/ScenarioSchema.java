@@ -4,7 +4,6 @@ import io.faultline.report.goal.Goal;
 import io.faultline.report.json.RecordJson;
 import io.faultline.report.metric.Metric;
 import io.faultline.scenario.format.Component;
-import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.JsonSchema;
 import io.faultline.scenario.format.LatencyMatrixReader;
 import io.faultline.scenario.preset.Presets;
@@ -22,58 +21,36 @@ import java.util.Set;
 /// The JSON Schema of scenario files, for editors: it completes keys, explains them, and underlines
 /// what is not of the right form. What it accepts may still not make sense; see [ScenarioParser].
 public final class ScenarioSchema {
-    private static final String RESOURCE = "/schema/%s.schema.json";
+    static final String RESOURCE = "/schema/faultline-v2.schema.json";
 
     private ScenarioSchema() {}
 
-    /// The published schema of the newest version. It takes files of older ones, too, since the
-    /// newest has all their keys.
+    /// The published schema. It accepts every version of the format.
     public static String published() {
-        return published(Scenario.API_VERSION);
-    }
-
-    /// The published schema of a version.
-    ///
-    /// @throws IllegalArgumentException if there is no such version
-    public static String published(String apiVersion) {
-        FormerDefaults.version(apiVersion);
-        try (var in = ScenarioSchema.class.getResourceAsStream(resource(apiVersion))) {
+        try (var in = ScenarioSchema.class.getResourceAsStream(RESOURCE)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException("the schema cannot be read", e);
         }
     }
 
-    static String resource(String apiVersion) {
-        return RESOURCE.formatted(apiVersion.replace('/', '-'));
-    }
-
     /// The schema as the records describe it now. The build checks that this is the published one.
-    static String generate(FormatVersion version) {
-        var schema = JsonSchema.of(Scenario.class, version);
+    static String generate() {
+        var schema = JsonSchema.of(Scenario.class);
         schema.putLast("$defs", schema.remove("$defs"));
         schema.putFirst("description", "A scenario: a system, its faults and its expectations.");
         schema.putFirst("title", "Faultline scenario");
         schema.putFirst("$schema", schema.remove("$schema"));
-        refine(
-                schema,
-                "apiVersion",
-                version.name().equals(Scenario.API_VERSION)
-                        ? Map.of(
-                                "enum",
-                                FormerDefaults.VERSIONS.stream().map(FormatVersion::name).toList())
-                        : Map.of("const", version.name()));
+        refine(schema, "apiVersion", Map.of("enum", ScenarioParser.VERSIONS));
         refine(schema, "name", Map.of("pattern", "^[A-Za-z0-9_-][A-Za-z0-9._-]*$"));
         nameGoals(schema);
         nameExpectations(schema);
         nameMetrics(schema);
         takeRoundTripsFromFiles(schema);
         namePresets(schema);
-        if (below(schema, "properties").containsKey("programs")) {
-            programsAreASystem(schema);
-            clientsHaveDefaults(schema);
-            messagesMayBeMethods(below(below(schema, "$defs"), "message-type"));
-        }
+        programsAreASystem(schema);
+        clientsHaveDefaults(schema);
+        messagesMayBeMethods(below(below(schema, "$defs"), "message-type"));
         return RecordJson.toIndentedJson(schema);
     }
 

@@ -4,7 +4,6 @@ import io.faultline.model.entity.NodeEntity;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.script.Action;
 import io.faultline.report.text.ShellWords;
-import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.Overrides;
 import io.faultline.scenario.format.Parameters;
 import io.faultline.scenario.format.Place;
@@ -44,9 +43,9 @@ public record Sketch(Mapping tree, Optional<Source> file) {
     }
 
     /// A scenario of which nothing is said but its version and its name.
-    static Sketch named(String name, String apiVersion) {
+    static Sketch named(String name) {
         return new Sketch(new Mapping(Place.whole(name), List.of()))
-                .put("apiVersion", text(apiVersion))
+                .put("apiVersion", text(Scenario.API_VERSION))
                 .put("name", text(name));
     }
 
@@ -116,7 +115,7 @@ public record Sketch(Mapping tree, Optional<Source> file) {
     ///
     /// @param value a record, a number, an enum, a duration; a list or a map of these
     public Sketch with(String path, Object value) {
-        return put(path, Parameters.protect(Unbinder.any(value, version())));
+        return put(path, Parameters.protect(Unbinder.any(value)));
     }
 
     /// One more fault.
@@ -135,7 +134,7 @@ public record Sketch(Mapping tree, Optional<Source> file) {
 
     /// One more fault.
     public Sketch fault(PlannedFault fault) {
-        return add("faults", Parameters.protect((Mapping) Unbinder.any(fault, version())));
+        return add("faults", Parameters.protect((Mapping) Unbinder.any(fault)));
     }
 
     /// One more thing that an operator does, or a test.
@@ -260,12 +259,8 @@ public record Sketch(Mapping tree, Optional<Source> file) {
     /// What stands in one entry: when, and below its name what.
     private Mapping beside(String when, Record kind) {
         var entries = new ArrayList<>(mapping("time", when).entries());
-        entries.add(Unbinder.named(kind, version()));
+        entries.add(Unbinder.named(kind));
         return Parameters.protect(new Mapping(Place.whole(when), entries));
-    }
-
-    FormatVersion version() {
-        return ScenarioParser.version(tree);
     }
 
     private Sketch addAll(String path, String... names) {

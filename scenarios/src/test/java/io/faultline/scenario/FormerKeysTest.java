@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.faultline.scenario.campaign.PlanNormalizer;
-import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.JsonSchema;
 import io.faultline.scenario.format.SettingsReference;
 import io.faultline.scenario.sweep.Axis;
@@ -135,7 +134,7 @@ class FormerKeysTest {
 
     @Test
     void theSchemaAcceptsTheFormerKeyAsDeprecated() {
-        assertThat(JsonSchema.of(Programs.class, FormatVersion.newest("")).toString())
+        assertThat(JsonSchema.of(Programs.class).toString())
                 .containsPattern("stepsTake=\\{[^}]*deprecated=true}")
                 .contains("not={required=[stepTime, stepsTake]}");
     }

@@ -209,7 +209,7 @@ class OwnKindsTest {
     @Test
     void aRecordInJavaIsAsGood() {
         var hum = new Hum(List.of(), Duration.ofMillis(7), Optional.of(0.5), new Sound("c sharp"));
-        var sketch = Scenario.named("own").partitions(3).chaos("10s").fault("at: 1s", hum);
+        var sketch = Scenario.v2("own").partitions(3).chaos("10s").fault("at: 1s", hum);
         assertThat(sketch.scenario().faults().getFirst().fault()).isEqualTo(hum);
     }
 
@@ -362,7 +362,7 @@ class OwnKindsTest {
     }
 
     private static Sketch faulty(String own) {
-        return Scenario.named("own")
+        return Scenario.v2("own")
                 .partitions(3)
                 .chaos("10s")
                 .fault("{ at: 1s, own: { " + own + " } }");

@@ -323,6 +323,6 @@ class ProgramsTest {
                         .replace("/v2", "/v1")
                         .replace("zk1]", "n0]"),
                 "programs.yaml:5:1: 'programs' requires faultline/v2, but this file is"
-                        + " faultline/v1; run './faultline upgrade' to convert it to faultline/v2");
+                        + " faultline/v1; change its apiVersion");
     }
 }

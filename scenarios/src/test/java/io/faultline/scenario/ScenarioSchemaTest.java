@@ -8,7 +8,6 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 
 import io.faultline.report.json.RecordJson;
-import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.YamlReader;
@@ -29,12 +28,9 @@ import java.util.stream.Stream;
 class ScenarioSchemaTest {
     private static final Path RESOURCES = Path.of("src/main/resources");
 
-    private static final List<Schema> SCHEMAS =
-            FormerDefaults.VERSIONS.stream()
-                    .map(version ->
-                            SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-                                    .getSchema(ScenarioSchema.generate(version)))
-                    .toList();
+    private static final Schema SCHEMA =
+            SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                    .getSchema(ScenarioSchema.generate());
 
     /// Broken in ways that a schema can see: keys, types, forms of scalars, kinds.
     private static final Set<String> STRUCTURAL =
@@ -69,15 +65,10 @@ class ScenarioSchemaTest {
                     "unknown observations",
                     "a goal in a wrong form");
 
-    static Stream<FormatVersion> versions() {
-        return FormerDefaults.VERSIONS.stream();
-    }
-
-    @ParameterizedTest
-    @MethodSource("versions")
-    void thePublishedSchemaIsWhatTheRecordsSay(FormatVersion version) {
-        var published = RESOURCES.resolve(ScenarioSchema.resource(version.name()).substring(1));
-        var generated = ScenarioSchema.generate(version);
+    @Test
+    void thePublishedSchemaIsWhatTheRecordsSay() {
+        var published = RESOURCES.resolve(ScenarioSchema.RESOURCE.substring(1));
+        var generated = ScenarioSchema.generate();
         if (Golden.isWriting()) {
             Golden.write(published, generated);
         }
@@ -85,7 +76,7 @@ class ScenarioSchemaTest {
         assertThat(Golden.read(published))
                 .as("regenerate with -Dgolden=write")
                 .isEqualTo(generated);
-        assertThat(ScenarioSchema.published(version.name())).isNotEmpty();
+        assertThat(ScenarioSchema.published()).isNotEmpty();
     }
 
     @ParameterizedTest
@@ -178,17 +169,14 @@ class ScenarioSchemaTest {
         return broken.stream();
     }
 
-    /// What the schemas have against a file: that of the newest version, and that of its own.
+    /// What the schema has against a file.
     static List<?> complaints(String yaml) {
         var problems = new Problems();
         var tree = YamlReader.read("x", yaml, problems).orElseThrow();
         assertThat(problems.sorted()).isEmpty();
         @SuppressWarnings("unchecked")
         var json = RecordJson.toIndentedJson((Map<String, Object>) json(tree));
-        return SCHEMAS.stream()
-                .limit(yaml.contains(FormerDefaults.V1.name()) ? 2 : 1)
-                .flatMap(schema -> schema.validate(json, InputFormat.JSON).stream())
-                .toList();
+        return SCHEMA.validate(json, InputFormat.JSON);
     }
 
     private static Object json(Yaml node) {

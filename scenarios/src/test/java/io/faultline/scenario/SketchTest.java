@@ -77,7 +77,7 @@ class SketchTest {
     @Test
     void theYamlSaysWhatWasSaidAndNoMore() {
         assertThat(
-                        Scenario.named("small")
+                        Scenario.v2("small")
                                 .chaos("10s")
                                 .partitions(3)
                                 .never("quorum-lost")
@@ -85,7 +85,7 @@ class SketchTest {
                                 .toYaml())
                 .isEqualTo(
                         """
-                        apiVersion: faultline/v1
+                        apiVersion: faultline/v2
                         name: small
                         topology: { partitions: 3 }
                         phases: { chaos: 10s }
@@ -123,7 +123,7 @@ class SketchTest {
                         .with("topology.regions", List.of("eu", "us"));
         var file =
                 """
-                apiVersion: faultline/v1
+                apiVersion: faultline/v2
                 name: small
                 topology: { partitions: 5, regions: [eu, us] }
                 protocol:
@@ -179,6 +179,7 @@ class SketchTest {
     void whatIsExpectedMayBeObservationsInOrder() {
         var sketch =
                 small().with("protocol.detector", "heartbeat-timeout")
+                        .with("protocol.recovery.starts", "crashed")
                         .chaos("30s")
                         .fault("at: 1s", CRASH)
                         .observed("{ count: 1, node-crashed: { node: n3 } }")
@@ -228,7 +229,7 @@ class SketchTest {
     }
 
     private static Sketch small() {
-        return Scenario.named("small").partitions(5).chaos("10s");
+        return Scenario.v2("small").partitions(5).chaos("10s");
     }
 
     private static Scenario parsed(String yaml) {

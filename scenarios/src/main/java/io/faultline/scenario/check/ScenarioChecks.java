@@ -1,7 +1,7 @@
 package io.faultline.scenario.check;
 
-import io.faultline.scenario.FormerDefaults;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Vocabulary;
 import io.faultline.scenario.format.Bindings;
 import io.faultline.scenario.format.Problems;
@@ -48,6 +48,6 @@ public final class ScenarioChecks extends ScenarioValidator {
                 .ifPresent(version ->
                         problems.add(
                                 version.place(),
-                                FormerDefaults.unknownVersionMessage(version.value())));
+                                "unknown apiVersion '%s'; Faultline supports %s".formatted(version.value(), String.join(" and ", ScenarioParser.VERSIONS))));
     }
 }

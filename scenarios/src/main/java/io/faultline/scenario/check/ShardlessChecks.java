@@ -11,18 +11,17 @@ import io.faultline.report.metric.Metrics;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.scenario.Expectations;
-import io.faultline.scenario.FormerDefaults;
 import io.faultline.scenario.Judge;
+import io.faultline.scenario.V1Migration;
 import io.faultline.scenario.Vocabulary;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.Bindings;
 import io.faultline.scenario.format.Bindings.Binding;
-import io.faultline.scenario.format.DataFiles;
-import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.Own;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Unbinder;
+import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
 
 import java.util.Arrays;
@@ -134,19 +133,17 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
                         .formatted(what));
     }
 
-    /// The default protocol of each format version, expressed in the newest version. Initialized
-    /// lazily, because few scenarios need it.
+    /// The protocols of a file that states none: a resolved scenario also states what its migration
+    /// added. Initialized lazily, because few scenarios need them.
     private static final class Standard {
         static final List<Mapping> DEFAULT_PROTOCOLS =
-                FormerDefaults.VERSIONS.stream().map(Standard::defaultProtocolOf).toList();
+                List.of(
+                        resolve(new Mapping(Place.whole(""), List.of())),
+                        resolve(V1Migration.defaultProtocol()));
 
-        private static Mapping defaultProtocolOf(FormatVersion version) {
-            var problems = new Problems();
-            var nothing = new Mapping(Place.whole(""), List.of());
+        private static Mapping resolve(Yaml protocol) {
             return Unbinder.tree(
-                    new Binder(problems, DataFiles.none(problems), version)
-                            .bind(Protocol.class, nothing, "protocol")
-                            .orElseThrow());
+                    new Binder(new Problems()).bind(Protocol.class, protocol, "protocol").orElseThrow());
         }
     }
 }

@@ -116,24 +116,12 @@ final class ScenarioCommand implements Runnable {
             name = "schema",
             description = "Prints the JSON Schema of scenario files, for editors.",
             mixinStandardHelpOptions = true)
-    int schema(
-            @Parameters(
-                            arity = "0..1",
-                            paramLabel = "VERSION",
-                            description =
-                                    "The scenario format version. Default: the newest, whose schema"
-                                            + " also accepts older files.")
-                    String apiVersion) {
-        try {
-            spec.commandLine()
-                    .getOut()
-                    .print(
-                            apiVersion == null
-                                    ? ScenarioSchema.published()
-                                    : ScenarioSchema.published(apiVersion));
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(e);
+    int schema(@Parameters(arity = "0..1", paramLabel = "VERSION", hidden = true) String version) {
+        if (version != null) {
+            throw new UsageException(
+                    "one schema covers every version of the format; omit '" + version + "'");
         }
+        spec.commandLine().getOut().print(ScenarioSchema.published());
         return Exit.OK;
     }
 }

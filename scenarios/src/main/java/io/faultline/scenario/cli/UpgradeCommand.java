@@ -3,7 +3,6 @@ package io.faultline.scenario.cli;
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Upgrade;
-import io.faultline.scenario.Upgrade.Same;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,22 +18,20 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.concurrent.Callable;
 
 /// Implements `faultline upgrade`, which converts a scenario file from an older format version to
-/// the newest while preserving its verdicts, comments and key order.
+/// the newest while preserving its meaning, comments and key order.
 @Command(
         name = "upgrade",
         description = {
             "Converts a faultline/v1 scenario to " + Scenario.API_VERSION + " and prints it.",
-            "Verdicts stay the same: a faultline/v1 default is written out explicitly if runs would"
-                    + " end differently without it. Comments and key order are preserved."
+            "The result is the same scenario, with the defaults of faultline/v1 written out."
+                    + " Comments and key order are preserved."
         },
         mixinStandardHelpOptions = true)
 final class UpgradeCommand implements Callable<Integer> {
 
     @Mixin private ScenarioSource source;
 
-    @Option(
-            names = "--exact",
-            description = "Preserves every event of the runs, not only their verdicts.")
+    @Option(names = "--exact", hidden = true)
     private boolean exact;
 
     @Option(
@@ -46,6 +43,9 @@ final class UpgradeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (exact) {
+            throw new UsageException("--exact was removed, because every upgrade is exact; omit it");
+        }
         if (source.isChanged()) {
             throw new UsageException(
                     "upgrade does not accept --set, --swarm or --strict; apply them to the upgraded"
@@ -59,7 +59,8 @@ final class UpgradeCommand implements Callable<Integer> {
                             + " is a bundled scenario");
         }
         var err = spec.commandLine().getErr();
-        if (Upgrade.hasNewestFormat(scenario)) {
+        var upgrade = Upgrade.of(scenario);
+        if (upgrade.changes().isEmpty()) {
             err.println(
                     "faultline: %s already uses %s"
                             .formatted(scenario.name(), Scenario.API_VERSION));
@@ -68,12 +69,7 @@ final class UpgradeCommand implements Callable<Integer> {
             }
             return Exit.OK;
         }
-        var upgrade = Upgrade.of(scenario, exact ? Same.RUNS : Same.ANSWERS);
-        upgrade.addedSettings()
-                .forEach((path, value) ->
-                        err.println(
-                                "faultline: added %s: %s, which was the default in faultline/v1"
-                                        .formatted(path, value)));
+        upgrade.changes().forEach((path, value) -> err.println("faultline: set " + path + ": " + value));
         if (inPlace) {
             replaceAtomically(Path.of(scenario.name()).toRealPath(), upgrade.upgradedText());
         } else {

@@ -45,8 +45,6 @@ public final class Binder {
     private final Bindings bindings = new Bindings();
     private final Tables tables;
     private final EmpiricalDistributionReader measured;
-    private final FormatVersion version;
-    private final Map<String, String> implied = new LinkedHashMap<>();
     private NodeGroups groups = _ -> List.of();
 
     /// The groups as written, if they are invalid. Their names are then not reported as unknown.
@@ -59,14 +57,7 @@ public final class Binder {
 
     /// @param inputs the files that are named in the tree
     public Binder(Problems problems, DataFiles inputs) {
-        this(problems, inputs, FormatVersion.newest(""));
-    }
-
-    /// @param inputs the files that are named in the tree
-    /// @param version what the tree is to be read as
-    public Binder(Problems problems, DataFiles inputs, FormatVersion version) {
         this.problems = problems;
-        this.version = version;
         this.tables = new Tables(inputs, problems);
         this.measured = new EmpiricalDistributionReader(inputs, problems);
         this.scalars = new Scalars(problems);
@@ -90,12 +81,6 @@ public final class Binder {
     /// What has been understood.
     public Bindings bindings() {
         return bindings;
-    }
-
-    /// What an older version means by saying nothing where the newest means something else: the
-    /// values as in a file, by path.
-    public Map<String, String> implied() {
-        return Collections.unmodifiableMap(implied);
     }
 
     Object value(Type type, Yaml node, String path, String label) {
@@ -478,8 +463,8 @@ public final class Binder {
         if (table.isPresent()) {
             return table.get();
         }
-        var given = mapping.get(name).filter(_ -> version.supportsSetting(component));
-        var byDefault = version.defaultValue(component);
+        var given = mapping.get(name);
+        var byDefault = component.byDefault();
         if (given.isPresent()) {
             var node =
                     component.mayBeScalar() && given.get() instanceof Scalar one
@@ -499,9 +484,6 @@ public final class Binder {
                 node = new Scalar(word.place(), "" + Integer.MAX_VALUE, Yaml.Type.INTEGER);
             }
             return value(component.type(), node, below(path, name), name);
-        }
-        if (!byDefault.equals(component.byDefault())) {
-            implied.put(below(path, name), byDefault);
         }
         if (!byDefault.isEmpty()) {
             var standard = standard(byDefault, mapping.place());
@@ -668,30 +650,9 @@ public final class Binder {
     /// Whether all keys of a mapping are known; complains of the others.
     private boolean knowsKeys(List<Component> components, Mapping mapping, String label) {
         var keys = keys(components);
-        var newer =
-                components.stream()
-                        .filter(component -> !version.supportsSetting(component))
-                        .map(Component::name)
-                        .toList();
-        keys.removeAll(newer);
         boolean known = true;
         for (var entry : mapping.entries()) {
             if (keys.contains(entry.name()) || isOther(entry, components)) {
-                continue;
-            }
-            if (newer.contains(entry.name())) {
-                // A preset says it to those who can take it.
-                if (!entry.key().place().isInPreset()) {
-                    known = false;
-                    problems.add(
-                            entry.key().place(),
-                            "'%s' requires %s, but this file is %s; run './faultline upgrade' to convert it to %s"
-                                    .formatted(
-                                            entry.name(),
-                                            version.newestName(),
-                                            version.name(),
-                                            version.newestName()));
-                }
                 continue;
             }
             known = false;

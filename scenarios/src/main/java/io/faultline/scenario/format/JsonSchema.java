@@ -30,16 +30,11 @@ public final class JsonSchema {
     private final Map<String, Object> definitions = new TreeMap<>();
     private final Map<String, Type> described = new TreeMap<>();
 
-    private final FormatVersion version;
+    private JsonSchema() {}
 
-    private JsonSchema(FormatVersion version) {
-        this.version = version;
-    }
-
-    /// The schema of files of a version that hold a record of this type.
-    public static SequencedMap<String, Object> of(
-            Class<? extends Record> type, FormatVersion version) {
-        var schema = new JsonSchema(version);
+    /// The schema of files that hold a record of this type.
+    public static SequencedMap<String, Object> of(Class<? extends Record> type) {
+        var schema = new JsonSchema();
         var root = object();
         root.put("$schema", "https://json-schema.org/draft/2020-12/schema");
         root.putAll(schema.record(Component.of(type)));
@@ -246,9 +241,6 @@ public final class JsonSchema {
         var conditions = new ArrayList<Object>();
         Object others = false;
         for (var component : components) {
-            if (!version.supportsSetting(component)) {
-                continue;
-            }
             if (component.hasOthers()) {
                 others = property(component).get("additionalProperties");
                 continue;
@@ -278,7 +270,7 @@ public final class JsonSchema {
                 file.putAll(typeOf(TableFile.class));
                 properties.put(component.table(), file);
             }
-            if (version.defaultValue(component).isEmpty() && !component.mayBeAbsent()) {
+            if (component.byDefault().isEmpty() && !component.mayBeAbsent()) {
                 required.add(component.name());
             }
         }
@@ -319,7 +311,7 @@ public final class JsonSchema {
                 component.mayBeUnlimited()
                         ? object("anyOf", List.of(type, object("enum", List.of(Unlimited.KEYWORD))))
                         : type);
-        var byDefault = version.defaultValue(component);
+        var byDefault = component.byDefault();
         if (!byDefault.isEmpty()) {
             property.put("default", standard(byDefault));
         }

@@ -29,11 +29,6 @@ public record Place(String file, int line, int column, String source, String not
         return noted(PRESET + name + "'");
     }
 
-    /// Whether a preset says what stands here.
-    boolean isInPreset() {
-        return preset().isPresent();
-    }
-
     /// The preset that says what stands here, if one does.
     public Optional<String> preset() {
         return note.startsWith(PRESET)

@@ -20,31 +20,17 @@ import java.util.stream.Collectors;
 public final class Unbinder {
     private static final Place NOWHERE = Place.whole("");
 
-    private static final Unbinder TODAY = new Unbinder(FormatVersion.newest(""));
-
-    private final FormatVersion version;
-
-    private Unbinder(FormatVersion version) {
-        this.version = version;
-    }
+    private Unbinder() {}
 
     /// The tree of a record; keys in the order of its components.
     public static Mapping tree(Record record) {
-        return TODAY.parts(record);
+        return parts(record);
     }
 
     /// The tree of any value that a component can have.
     ///
     /// @throws IllegalArgumentException if it is none
     public static Yaml any(Object value) {
-        return any(value, TODAY.version);
-    }
-
-    /// The tree of any value that a component can have, for a file of some version. What came later
-    /// is left out if it is as by default: the maker of the record may not know of it.
-    ///
-    /// @throws IllegalArgumentException if it is none
-    public static Yaml any(Object value, FormatVersion version) {
         boolean isKnown =
                 value instanceof List
                         || value instanceof Map
@@ -54,7 +40,7 @@ public final class Unbinder {
             throw new IllegalArgumentException(
                     "a " + value.getClass().getName() + " cannot be written in a file");
         }
-        return new Unbinder(version).value(value);
+        return value(value);
     }
 
     /// Values as a mapping on one line, for people: `{partition: P1, to: failed}`.
@@ -67,10 +53,10 @@ public final class Unbinder {
     private static String inline(Object value) {
         return value instanceof List<?> list
                 ? list.stream().map(Unbinder::inline).collect(Collectors.joining(", ", "[", "]"))
-                : ((Scalar) TODAY.value(value)).text();
+                : ((Scalar) value(value)).text();
     }
 
-    private Yaml value(Object value) {
+    private static Yaml value(Object value) {
         return switch (value) {
             case String text -> new Scalar(NOWHERE, text, Yaml.Type.TEXT);
             case RegexLiteral sought -> new Scalar(NOWHERE, sought.toString(), Yaml.Type.TEXT);
@@ -81,7 +67,7 @@ public final class Unbinder {
             case Long number -> new Scalar(NOWHERE, number.toString(), Yaml.Type.INTEGER);
             case Double number -> new Scalar(NOWHERE, Numbers.plain(number), Yaml.Type.DECIMAL);
             case Enum<?> constant -> new Scalar(NOWHERE, Kind.name(constant), Yaml.Type.TEXT);
-            case List<?> list -> new Sequence(NOWHERE, list.stream().map(this::value).toList());
+            case List<?> list -> new Sequence(NOWHERE, list.stream().map(Unbinder::value).toList());
             case Map<?, ?> map -> mapping(map);
             case Pattern<?> pattern -> new Mapping(NOWHERE, List.of(entry(pattern)));
             default -> {
@@ -100,7 +86,7 @@ public final class Unbinder {
         return new Scalar(NOWHERE, text, type == Yaml.Type.NULL ? Yaml.Type.TEXT : type);
     }
 
-    private Entry entry(Pattern<?> pattern) {
+    private static Entry entry(Pattern<?> pattern) {
         var values = mapping(pattern.values());
         return Own.is(pattern.kind())
                 ? entry(Own.KEY, own(pattern.kind(), values.entries()))
@@ -108,14 +94,14 @@ public final class Unbinder {
     }
 
     /// A kind that is no part of this program.
-    private Mapping own(Class<?> kind, List<Entry> parameters) {
+    private static Mapping own(Class<?> kind, List<Entry> parameters) {
         var entries = new ArrayList<Entry>();
         entries.add(entry(Own.CLASS, value(Own.name(kind))));
         entries.addAll(parameters);
         return new Mapping(NOWHERE, entries);
     }
 
-    private Yaml record(Record record) {
+    private static Yaml record(Record record) {
         var type = record.getClass();
         if (Own.is(type)) {
             return own(type, entries(record));
@@ -142,7 +128,7 @@ public final class Unbinder {
     }
 
     /// The value that stands for a record, if nothing is said beside it.
-    private Yaml shorthand(Class<?> type, Mapping whole) {
+    private static Yaml shorthand(Class<?> type, Mapping whole) {
         var key = type.getAnnotation(Shorthand.class).value();
         var defaults =
                 Component.of(type).stream()
@@ -162,18 +148,14 @@ public final class Unbinder {
         return isShort ? whole.get(key).orElseThrow() : new Mapping(NOWHERE, said);
     }
 
-    private Mapping parts(Record record) {
+    private static Mapping parts(Record record) {
         return new Mapping(NOWHERE, entries(record));
     }
 
-    private List<Entry> entries(Record record) {
+    private static List<Entry> entries(Record record) {
         var entries = new ArrayList<Entry>();
         for (var component : Component.of(record.getClass())) {
             var value = component.of(record);
-            if (!version.supportsSetting(component)
-                    && component.absent().filter(value::equals).isPresent()) {
-                continue;
-            }
             if (value instanceof Optional<?> optional) {
                 if (optional.isEmpty()) {
                     continue;
@@ -190,7 +172,7 @@ public final class Unbinder {
             } else if (value instanceof Pattern<?>) {
                 entries.addAll(((Mapping) value(value)).entries());
             } else {
-                entries.add(kind((Record) value));
+                entries.add(named((Record) value));
             }
         }
         if (record.getClass().isAnnotationPresent(Keyed.class)) {
@@ -202,18 +184,14 @@ public final class Unbinder {
     }
 
     /// A kind below its name, as it stands beside a schedule: `crash: { partitions: [P3] }`.
-    public static Entry named(Record kind, FormatVersion version) {
-        return new Unbinder(version).kind(kind);
-    }
-
-    private Entry kind(Record kind) {
+    public static Entry named(Record kind) {
         return Own.is(kind.getClass())
                 ? entry(Own.KEY, value(kind))
                 : entry(Kind.name(kind), parameters(kind));
     }
 
     /// What stands below the name of a kind.
-    private Yaml parameters(Record kind) {
+    private static Yaml parameters(Record kind) {
         return kind.getClass().isAnnotationPresent(Bare.class) ? record(kind) : parts(kind);
     }
 
@@ -226,7 +204,7 @@ public final class Unbinder {
         return Optional.empty();
     }
 
-    private Mapping mapping(Map<?, ?> map) {
+    private static Mapping mapping(Map<?, ?> map) {
         return new Mapping(
                 NOWHERE,
                 map.entrySet().stream()

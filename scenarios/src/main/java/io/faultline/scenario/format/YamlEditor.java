@@ -16,19 +16,13 @@ public final class YamlEditor {
         this.root = TextNode.of(text);
     }
 
-    /// Returns the text with a setting added. The setting must not be present yet.
+    /// Returns the text with a setting added or replaced.
     ///
     /// @param path keys and indices from the root, such as `faults[0].crash.nodes`
     /// @param value the value in YAML syntax
     public static String put(String text, String path, String value) {
         var steps = List.of(path.split("\\.|(?=\\[)"));
         return expandAliasesOnPath(text, steps).put(steps, value);
-    }
-
-    /// Returns the text with a new value for an existing top-level setting.
-    public static String replaceTopLevelValue(String text, String key, String value) {
-        var insertion = expandAliasesOnPath(text, List.of(key));
-        return insertion.textWithReplacement(insertion.root.child(key).orElseThrow(), value);
     }
 
     /// Expands aliases until no node on the path is an alias or the target of one.
@@ -68,27 +62,22 @@ public final class YamlEditor {
             }
             parent = below.get();
         }
-        throw new IllegalArgumentException(String.join(".", path) + " is already set");
+        return textWithReplacement(parent, formatValue(value));
     }
 
     /// Adds an entry to a mapping, or expands a bare kind name into a mapping with the entry.
     private String put(TextNode parent, List<String> path, String value) {
+        var entry = formatEntry(path, value);
         if (parent.isScalar()) {
             return textWithReplacement(
-                    parent,
-                    "{ kind: "
-                            + parent.text()
-                            + ", "
-                            + formatNestedEntry(path, value, false)
-                            + " }");
+                    parent, "{ " + formatEntry(List.of("kind"), parent.text()) + ", " + entry + " }");
         }
         var children = parent.children();
         if (children.isEmpty()) {
-            return textWithReplacement(parent, "{ " + formatNestedEntry(path, value, false) + " }");
+            return textWithReplacement(parent, "{ " + entry + " }");
         }
         var lastKey = children.get(children.size() - 2);
         int end = endOffset(children.getLast());
-        var entry = formatNestedEntry(path, value, lastKey.isDoubleQuoted());
         if (parent.isFlowStyle()) {
             return textWithReplacement(end, end, ", " + entry);
         }
@@ -100,16 +89,17 @@ public final class YamlEditor {
     }
 
     /// As in `recovery: { stops: all }`.
-    private static String formatNestedEntry(List<String> path, String value, boolean isJson) {
-        var key = isJson ? '"' + path.getFirst() + '"' : path.getFirst();
-        if (path.size() > 1) {
-            return key
-                    + ": { "
-                    + formatNestedEntry(path.subList(1, path.size()), value, isJson)
-                    + " }";
-        }
+    private String formatEntry(List<String> path, String value) {
+        var key = formatValue(path.getFirst());
+        return path.size() == 1
+                ? key + ": " + formatValue(value)
+                : key + ": { " + formatEntry(path.subList(1, path.size()), value) + " }";
+    }
+
+    /// Quotes text in a JSON file, which is recognized by its first key.
+    private String formatValue(String value) {
         boolean isText = YamlReader.typeOf(value) == Yaml.Type.TEXT && !value.matches("[\\[{].*");
-        return key + ": " + (isJson && isText ? '"' + value + '"' : value);
+        return isText && root.children().getFirst().isDoubleQuoted() ? '"' + value + '"' : value;
     }
 
     private String textWithReplacement(int from, int to, String by) {

@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/// A crash that only `faultline/v1` ends, and that nobody asks whether all others stop for it.
+/// `upgrade` prints the migration of a `faultline/v1` file, which runs as the original does.
 class UpgradeCommandTest {
 
     private static final String V1_SCENARIO =
@@ -41,30 +41,62 @@ class UpgradeCommandTest {
     }
 
     @Test
-    void anOldDefaultThatAffectsTheVerdictIsAddedAndOtherTextIsKept() throws IOException {
+    void theOldDefaultsAreAddedAndOtherTextIsKept() {
         var upgraded = Cli.run("upgrade", file.toString());
 
         assertThat(upgraded.code()).isZero();
         assertThat(upgraded.out())
                 .isEqualTo(
-                        V1_SCENARIO
-                                .replace("faultline/v1 ", "faultline/v2 ")
-                                .replace("timeout\n", "timeout\n  recovery: { starts: any }\n"));
-        assertThat(upgraded.err())
-                .isEqualTo(
-                        "faultline: added protocol.recovery.starts: any, which was the default in"
-                                + " faultline/v1\n");
+                        """
+                        # what we saw in May
+                        apiVersion: faultline/v2   # the old one
+                        name: may
+                        topology: { partitions: 5, inStep: true }
+                        protocol:
+                          detector: heartbeat-timeout
+                          recovery: { lockTimeout: 5s, keepsPermit: true, stops: all, starts: any }
+                          # they are patient
+                        phases: { chaos: 20s, quiet: 10s }
+                        faults:
+                          - at: 1s
+                            crash: { partitions: [P3] }
+                        expect: { sometimes: [recovery-completed], promises: all }
+                        """);
+        assertThat(upgraded.err()).contains("faultline: set protocol.recovery.starts: any");
         assertThat(file).hasContent(V1_SCENARIO);
     }
 
+    /// The preset places the coordinator with the majority, which v1 does not.
     @Test
-    void anExactUpgradeAddsMoreOldDefaultsAndKeepsTheFingerprint() throws IOException {
-        var upgraded = Cli.run("upgrade", file.toString(), "--exact", "--in-place");
+    void aViolatedFileStaysViolated() throws IOException {
+        Files.writeString(
+                file,
+                """
+                apiVersion: faultline/v1
+                name: split
+                topology: { partitions: 6 }
+                protocol: { preset: redis-cluster }
+                phases: { chaos: 2m, quiet: 1m }
+                faults:
+                  - during: 10s..90s
+                    network-split: { groups: [[coordinator, n0], [n1, n2, n3, n4, n5]] }
+                expect: { never: [quorum-lost] }
+                """);
+        var before = fingerprint(file);
 
-        assertThat(upgraded.out()).isEmpty();
-        assertThat(Files.readString(file)).contains("stops: all", "starts: any");
-        assertThat(fingerprint(file))
-                .isEqualTo(fingerprint(Files.writeString(write("old"), V1_SCENARIO)));
+        assertThat(Cli.run("upgrade", file.toString(), "--in-place").out()).isEmpty();
+        assertThat(Files.readString(file)).contains("faultline/v2", "preset: redis-cluster");
+        var after = run(file);
+        assertThat(after.code()).isEqualTo(1);
+        assertThat(after.out()).contains("fingerprint " + before);
+    }
+
+    @Test
+    void theRemovedOptionSaysThatItIsNotNeeded() {
+        var refused = Cli.run("upgrade", file.toString(), "--exact");
+
+        assertThat(refused.code()).isEqualTo(64);
+        assertThat(refused.err()).contains("every upgrade is exact; omit it");
     }
 
     @Test
@@ -75,7 +107,7 @@ class UpgradeCommandTest {
                         .replace("{ sometimes: [recovery-completed] }", "\n  slo: *long");
         var before = fingerprint(Files.writeString(file, old));
 
-        assertThat(Cli.run("upgrade", file.toString(), "--exact", "--in-place").code()).isZero();
+        assertThat(Cli.run("upgrade", file.toString(), "--in-place").code()).isZero();
         assertThat(Files.readString(file)).contains("faultline/v2", "quiet: *long", "slo: *long");
         assertThat(fingerprint(file)).isEqualTo(before);
     }
@@ -108,12 +140,11 @@ class UpgradeCommandTest {
         assertThat(Cli.run("upgrade", folder.resolve("june.yaml").toString()).code()).isEqualTo(66);
     }
 
-    private Path write(String name) {
-        return folder.resolve(name + ".yaml");
+    private Cli run(Path scenario) {
+        return Cli.run("run", scenario.toString(), "--out", folder.resolve("out").toString());
     }
 
     private String fingerprint(Path scenario) {
-        var run = Cli.run("run", scenario.toString(), "--out", folder.resolve("out").toString());
-        return run.out().replaceFirst("(?s).*fingerprint (\\w+).*", "$1");
+        return run(scenario).out().replaceFirst("(?s).*fingerprint (\\w+).*", "$1");
     }
 }

@@ -30,6 +30,9 @@ class YamlEditorTest {
                 "a: 1|; c.d.b; a: 1|c: { d: { b: x } }|",
                 "a:|  - c: 1|  - { d: é }|e: 1|; a[1].b; a:|  - c: 1|  - { d: é, b: x }|e: 1|",
                 "a:|  - c: 1|  - d: 2|; a[0].b; a:|  - c: 1|    b: x|  - d: 2|",
+                "a:|  c: 1|d: 2|; a; a:|  x|d: 2|",
+                "'{\"a\": \"ring\"}'; a; '{\"a\": \"x\"}'",
+                "'{\"a\": \"ring\"}'; a.b; '{\"a\": { \"kind\": \"ring\", \"b\": \"x\" }}'",
                 "'{\"a\": {\"c\": \"ü\"}}'; a.b; '{\"a\": {\"c\": \"ü\", \"b\": \"x\"}}'"
             })
     void puttingASettingLeavesTheRestOfTheTextUnchanged(String text, String path, String changed) {
@@ -40,6 +43,6 @@ class YamlEditorTest {
     @ParameterizedTest
     @CsvSource({"a: 1 # one, a: 2 # one", "a: \"1\", a: 2", "'{a: &v 1, b: *v}', '{a: 2, b: 1}'"})
     void anExistingValueIsReplaced(String text, String changed) {
-        assertThat(YamlEditor.replaceTopLevelValue(text, "a", "2")).isEqualTo(changed);
+        assertThat(YamlEditor.put(text, "a", "2")).isEqualTo(changed);
     }
 }
