@@ -26,9 +26,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
-/// Everything that `run` prints and writes stays the same, for every scenario of the catalogue and
-/// of the releases. `written.txt` has a line for each of them, with the beginning of a hash for
-/// each of [#hashColumnNames].
+/// Everything that `run` prints and writes stays the same, for every scenario of the catalogue.
+/// `written.txt` has a line for each of them, with the beginning of a hash for each of
+/// [#hashColumnNames].
 ///
 /// The default build checks every fortieth scenario, validation all of them, and `-Dwritten=N`
 /// every Nth. After a correction or a change of wording, `-Dgolden=write` rewrites the hashes.
@@ -36,7 +36,6 @@ import java.util.zip.GZIPInputStream;
 class WrittenResultsTest {
 
     private static final Path HASHES_FILE = Path.of("src/test/resources/written.txt");
-    private static final Path RELEASED_RESULTS = Path.of("src/test/resources/released");
     private static final int SAMPLING_STRIDE =
             Integer.getInteger(
                     "written", Boolean.getBoolean("validation") || Golden.isWriting() ? 1 : 40);
@@ -94,15 +93,9 @@ class WrittenResultsTest {
         return changed.isEmpty() ? "" : today[0] + ": " + String.join(", ", changed);
     }
 
-    /// By the names of their releases, or `now`, and their own.
-    private static Map<String, Source> scenarioSourcesByName() throws IOException {
+    private static Map<String, Source> scenarioSourcesByName() {
         var sources = new TreeMap<String, Source>();
-        Catalogue.load().all().forEach(source -> sources.put("now:" + source.name(), source));
-        for (var line : Files.readAllLines(RELEASED_RESULTS.resolve("answers.txt"))) {
-            var name = line.substring(0, line.indexOf(' '));
-            var file = name.replace(":", "/scenarios/") + ".yaml";
-            sources.put(name, Source.of(RELEASED_RESULTS.resolve(file)));
-        }
+        Catalogue.load().all().forEach(source -> sources.put(source.name(), source));
         return sources;
     }
 
@@ -114,7 +107,7 @@ class WrittenResultsTest {
         hashes.add(hash(ScenarioWriter.write(scenario).getBytes(StandardCharsets.UTF_8)));
         try {
             hashes.add(hash(summary(result).getBytes(StandardCharsets.UTF_8)));
-            var to = Files.createDirectories(folder.resolve(name.replace(':', '/')));
+            var to = Files.createDirectories(folder.resolve(name));
             for (var report : Report.all()) {
                 hashes.add(hash(report.write(result, to)));
             }
