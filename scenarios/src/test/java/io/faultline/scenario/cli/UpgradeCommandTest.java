@@ -100,6 +100,14 @@ class UpgradeCommandTest {
     }
 
     @Test
+    void theFirstFormatHasNoSchemaOfItsOwn() {
+        var refused = Cli.run("scenario", "schema", "faultline/v1");
+
+        assertThat(refused.code()).isEqualTo(64);
+        assertThat(refused.err()).contains("one schema covers every version");
+    }
+
+    @Test
     void yamlAnchorsAndAliasesArePreserved() throws IOException {
         var old =
                 V1_SCENARIO
