@@ -92,9 +92,7 @@
     <ssj.version>3.3.2</ssj.version>
 
     <!-- The backing services and their drivers, which Maven fetches when a scenario first uses one. -->
-    <h2.version>2.4.240</h2.version>
     <jedis.version>8.0.2</jedis.version>
-    <jedis-mock.version>1.1.17</jedis-mock.version>
     <kafka.version>4.4.0</kafka.version>
     <mariadb-java-client.version>4.0.0</mariadb-java-client.version>
     <metrics-core.version>4.2.40</metrics-core.version>
@@ -137,9 +135,7 @@
 
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <dependency><groupId>org.mongodb</groupId><artifactId>mongodb-driver-sync</artifactId><version>${mongodb-driver-sync.version}</version></dependency>
-      <dependency><groupId>com.github.fppt</groupId><artifactId>jedis-mock</artifactId><version>${jedis-mock.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd-jni.version}</version></dependency>
-      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
       <dependency><groupId>com.google.javascript</groupId><artifactId>closure-compiler</artifactId><version>${closure-compiler.version}</version></dependency>
       <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>${swagger-parser.version}</version></dependency>
       <dependency>

@@ -10,22 +10,13 @@
   </parent>
 
   <artifactId>faultline-guest</artifactId>
-  <description>Faultline's own programs for simulated hosts: substitutes, service starters and the client driver</description>
+  <description>Faultline's own programs for simulated hosts: the substitute for RocksDB, service starters and the client driver</description>
 
   <dependencies>
     <dependency><groupId>com.jayway.jsonpath</groupId><artifactId>json-path</artifactId></dependency>
 
     <!-- A host gets these on its own class path when a scenario needs them; of the model, only io.faultline.client. -->
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-model</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>provided</scope></dependency>
-    <dependency>
-      <groupId>com.github.fppt</groupId>
-      <artifactId>jedis-mock</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>

@@ -4,9 +4,9 @@ programs:
   db:
     main: io.faultline.scenario.ScriptedProgram
     arguments:
-      - "Faultline's substitute for Redis, built on jedis-mock"
+      - "Faultline's substitute for RocksDB, built on the simulated disk"
       - "sleep 100"
-      - "Faultline's substitute for Redis does not support the command: WAIT 1 0"
+      - "Faultline's substitute for RocksDB does not support the option: ttl"
       - "sleep 9000"
   client:
     main: io.faultline.scenario.ScriptedProgram

@@ -24,8 +24,6 @@ import java.util.concurrent.TimeoutException;
 /// Sends the requests of a file to PostgreSQL and Redis, and prints each with its answer.
 class Replay {
 
-    private static final String UNSUPPORTED = "Faultline's substitute";
-
     /// @param arguments the file, and the `host:port` of PostgreSQL and of Redis
     public static void main(String[] arguments) throws Exception {
         var databases = new HashMap<String, Connection>();
@@ -86,9 +84,7 @@ class Replay {
             }
             return answer;
         } catch (SQLException e) {
-            return e.getMessage().contains(UNSUPPORTED)
-                    ? "unsupported"
-                    : "error " + e.getSQLState();
+            return "error " + e.getSQLState();
         }
     }
 
@@ -122,7 +118,7 @@ class Replay {
         var line = line(in);
         var rest = line.substring(1);
         return switch (line.charAt(0)) {
-            case '-' -> rest.contains(UNSUPPORTED) ? "unsupported" : "error " + rest.split(" ")[0];
+            case '-' -> "error " + rest.split(" ")[0];
             case '$' -> rest.equals("-1") ? "nil" : '"' + line(in) + '"';
             case '%' -> "RESP3 map";
             case '*' -> {

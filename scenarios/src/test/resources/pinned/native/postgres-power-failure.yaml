@@ -1,7 +1,7 @@
 apiVersion: faultline/v2
 name: postgres-power-failure
 programs:
-  db: { service: postgres, server: { substitute: never, init: orders.sql } }
+  db: { service: postgres, server: { init: orders.sql } }
 clients:
   writer:
     sql: { hosts: db, database: shop }

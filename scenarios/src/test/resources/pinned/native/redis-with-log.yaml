@@ -1,7 +1,7 @@
 apiVersion: faultline/v2
 name: redis-with-log
 programs:
-  db: { service: redis, server: { substitute: never }, properties: { appendonly: "yes", appendfsync: always } }
+  db: { service: redis, properties: { appendonly: "yes", appendfsync: always } }
 clients:
   writer:
     redis: { hosts: db }

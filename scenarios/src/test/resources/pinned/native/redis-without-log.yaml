@@ -1,7 +1,7 @@
 apiVersion: faultline/v2
 name: redis-without-log
 programs:
-  db: { service: redis, server: { substitute: never } }
+  db: { service: redis }
 clients:
   writer:
     redis: { hosts: db }

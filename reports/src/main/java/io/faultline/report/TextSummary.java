@@ -152,9 +152,6 @@ public record TextSummary(boolean colour) {
                 painted(result.conclusion().status().tone(), answer)
                         + "  "
                         + new Headline(result, failures).withScenario(answer.length() + 2));
-        result.verdict().notes().stream()
-                .filter(TextSummary::isFallback)
-                .forEach(note -> lines.add(line(note)));
         lines.add("");
         if (mechanism.isPresent()) {
             mechanism.get().lines().forEach(it -> lines.add("  " + it));
@@ -164,9 +161,7 @@ public record TextSummary(boolean colour) {
     }
 
     private static void notes(Result result, List<String> lines) {
-        result.verdict().notes().stream()
-                .filter(note -> !isFallback(note))
-                .forEach(note -> lines.add(line(note)));
+        result.verdict().notes().forEach(note -> lines.add(line(note)));
     }
 
     private static List<String> witness(Result result, List<ThreadFailure> failures) {
@@ -217,10 +212,6 @@ public record TextSummary(boolean colour) {
         }
         lines.addAll(below);
         return lines;
-    }
-
-    private static boolean isFallback(Note note) {
-        return note.topic().equals(Note.FALLBACK_TOPIC);
     }
 
     private static String line(Note note) {

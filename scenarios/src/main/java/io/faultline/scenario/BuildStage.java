@@ -10,6 +10,7 @@ import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.SettingLocations;
 import io.faultline.scenario.program.Containers;
 import io.faultline.scenario.program.ImageDates;
+import io.faultline.scenario.program.PreparedServer;
 import io.faultline.scenario.program.PrivateValues;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramLaunch;
@@ -126,9 +127,13 @@ final class BuildStage {
                 locations.of("programs.libraries"));
     }
 
+    /// A native service has a server instead of libraries.
     private boolean resolveOwnLibraries(ProgramCode code) {
         return resolveLibraries(
-                () -> code.libraries().stream(),
+                () -> {
+                    PreparedServer.of(code.settings());
+                    return code.libraries().stream();
+                },
                 firstLocation(LIBRARY_KEYS.stream().map(key -> settingPath(code) + "." + key)));
     }
 

@@ -4,10 +4,10 @@ import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.CommandProgram;
 import io.faultline.scenario.program.ImageProgram;
 import io.faultline.scenario.program.OwnCode;
+import io.faultline.scenario.program.PreparedServer;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramFiles;
 import io.faultline.scenario.program.ProgramLaunch;
-import io.faultline.scenario.program.ServerChoice;
 import io.faultline.scenario.service.ServerSettings;
 
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ public record ProgramInput(String role, Path path) {
 
     private static Stream<ProgramInput> ofProgram(ProgramCode code, ProgramLaunch launch) {
         return Stream.of(
-                        ServerChoice.realServerOf(code.settings())
+                        PreparedServer.of(code.settings())
                                 .map(it -> ofServer(code, it))
                                 .orElseGet(
                                         () -> code.allVersions().flatMap(ProgramInput::ofVersion)),
@@ -51,7 +51,7 @@ public record ProgramInput(String role, Path path) {
                 .flatMap(inputs -> inputs);
     }
 
-    private static Stream<ProgramInput> ofServer(ProgramCode code, ServerChoice.Real server) {
+    private static Stream<ProgramInput> ofServer(ProgramCode code, PreparedServer server) {
         return Stream.concat(
                         Stream.of(server.installation().executable()),
                         code

@@ -2,7 +2,6 @@ package io.faultline.scenario;
 
 import io.faultline.jdk.GuestReport.RequestUnsupported;
 import io.faultline.jdk.GuestReport.SubstituteStarted;
-import io.faultline.substitute.Substitute;
 
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -25,17 +24,17 @@ public final class ScriptedProgram {
                 case "deadlock" -> deadlock();
                 case "flood" -> printForever(words[1]);
                 case "print" -> System.out.println(words[1]);
-                case "Faultline's" -> actAsRedisSubstitute(step);
+                case "Faultline's" -> actAsRocksDbSubstitute(step);
                 default -> System.out.println(step);
             }
         }
     }
 
     /// Prints the banner or a refusal, and sends the report that the substitute sends with it.
-    private static void actAsRedisSubstitute(String line) {
+    private static void actAsRocksDbSubstitute(String line) {
         System.out.println(line);
-        if (line.equals(Substitute.REDIS.startupBanner())) {
-            new SubstituteStarted(Substitute.REDIS.name()).send();
+        if (line.contains("built on")) {
+            new SubstituteStarted().send();
         } else {
             new RequestUnsupported(line).send();
         }

@@ -2,9 +2,8 @@ package io.faultline.scenario;
 
 import io.faultline.model.RecordCopier;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.scenario.program.PreparedServer;
 import io.faultline.scenario.program.ProgramSettings;
-import io.faultline.scenario.program.ServerChoice;
-import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.supervisor.Supervisor;
 
@@ -30,18 +29,12 @@ public final class ServerScenarios {
         return Sketch.of(Source.of(DIRECTORY.resolve(file)));
     }
 
-    /// Another scenario of the services, whose PostgreSQL and Redis have a value for `substitute`.
-    public static Sketch withSubstitute(String file, String use) {
+    /// Another scenario of the services. Skips the test if one of its servers cannot run.
+    public static Sketch ofFile(String file) {
         var sketch = Sketch.of(Source.of(DIRECTORY.resolveSibling(file)));
         var programs = sketch.scenario().programs().orElseThrow();
         for (var name : programs.programs().keySet()) {
-            var service = programs.serviceKind(name).filter(ServiceKind::hasSubstitute);
-            if (service.isPresent()) {
-                if (use.equals("never")) {
-                    assumeServerAvailable(service.get());
-                }
-                sketch = sketch.with("programs." + name + ".server", "{ substitute: " + use + " }");
-            }
+            programs.serviceKind(name).ifPresent(ServerScenarios::assumeServerAvailable);
         }
         return sketch;
     }
@@ -49,20 +42,13 @@ public final class ServerScenarios {
     /// Skips the test if the real server cannot run, unless the build requires it.
     public static void assumeServerAvailable(ServiceKind kind) {
         try {
-            var real =
-                    RecordCopier.in(
-                            ServerSettings.DEFAULT,
-                            "substitute",
-                            ServerSettings.SubstituteUse.NEVER);
-            ServerChoice.of(
+            PreparedServer.of(
                     RecordCopier.in(
                             ProgramSettings.of(""),
                             "main",
                             Optional.empty(),
                             "service",
-                            Optional.of(kind),
-                            "server",
-                            Optional.of(real)));
+                            Optional.of(kind)));
         } catch (IllegalArgumentException e) {
             InstalledPrograms.skip(e.getMessage());
         }

@@ -3,10 +3,10 @@ package io.faultline.jdk;
 import java.util.List;
 import java.util.Optional;
 
-/// A message to the simulator from one of Faultline's own programs: a declared client or a
-/// substitute. Sending it takes no virtual time and is no event, so it does not change the run.
-/// Unless it is [about an attempt][OfAttempt] or [tables][TablesRead], it annotates the line that
-/// was just printed.
+/// A message to the simulator from one of Faultline's own programs: a declared client or the
+/// substitute for RocksDB. Sending it takes no virtual time and is no event, so it does not change
+/// the run. Unless it is [about an attempt][OfAttempt] or [tables][TablesRead], it annotates the
+/// line that was just printed.
 ///
 /// The records are in this package because programs and the simulator share only the JDK's classes.
 public sealed interface GuestReport {
@@ -91,10 +91,10 @@ public sealed interface GuestReport {
         public record Skipped(String name, String reason, Optional<String> unreadHost) {}
     }
 
-    /// @param substitute the name of its constant in `io.faultline.substitute.Substitute`
-    record SubstituteStarted(String substitute) implements GuestReport {}
+    /// A program has loaded the substitute for RocksDB.
+    record SubstituteStarted() implements GuestReport {}
 
-    /// A substitute has refused a request that it does not support.
+    /// The substitute for RocksDB has refused a call that it does not support.
     record RequestUnsupported(String message) implements GuestReport {}
 
     /// The service acknowledges writes before it stores them: it has answered with status 202, or

@@ -71,9 +71,6 @@ public enum CheckKind {
     CAPACITY("capacity of %s"),
     SUPPORTED_FEATURES("Faultline supports the programs"),
 
-    /// The key is the host of a substitute for a server.
-    SUPPORTED_REQUESTS("%s supports all requests"),
-
     /// The key is the host of a program that uses the substitute for RocksDB.
     SUPPORTED_ROCKSDB_CALLS("RocksDB on %s supports all calls");
 
@@ -98,9 +95,7 @@ public enum CheckKind {
 
     /// Whether it fails because Faultline does not simulate something.
     public boolean isSimulatorLimitation() {
-        return this == SUPPORTED_FEATURES
-                || this == SUPPORTED_REQUESTS
-                || this == SUPPORTED_ROCKSDB_CALLS;
+        return this == SUPPORTED_FEATURES || this == SUPPORTED_ROCKSDB_CALLS;
     }
 
     String name(String key) {

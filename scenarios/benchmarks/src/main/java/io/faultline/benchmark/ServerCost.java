@@ -12,8 +12,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /// Benchmarks the CPU time per seed of the example applications on real servers, such as PostgreSQL
-/// and Redis, against their Java substitutes. The two alternate in one warm worker JVM, in rounds
-/// of the same seeds.
+/// and Redis, in one warm worker JVM, in rounds of the same seeds.
 ///
 /// Usage, from the root of the repository: `ServerCost [EXAMPLE]...`
 public final class ServerCost {
@@ -36,34 +35,13 @@ public final class ServerCost {
         for (var example : examples) {
             var file = Path.of("docs/examples/applications", example, example + ".yaml");
             var fixed = Sketch.of(Source.of(file)).with("fixed", "true");
-            var real = new ArrayList<Double>();
-            var substitute = new ArrayList<Double>();
+            var rounds = new ArrayList<Double>();
             for (int round = 0; round <= ROUNDS; round++) {
-                real.add(secondsPerSeed(withSubstitute(fixed, "never")));
-                substitute.add(secondsPerSeed(withSubstitute(fixed, "always")));
+                rounds.add(secondsPerSeed(fixed));
             }
-            var one = sortedWarmRounds(real);
-            var other = sortedWarmRounds(substitute);
             System.out.printf(
-                    Locale.ROOT,
-                    "%-12s real %s  substitute %s  ratio %.2f%n",
-                    example,
-                    formatMedianAndRange(one),
-                    formatMedianAndRange(other),
-                    one.get(ROUNDS / 2) / other.get(ROUNDS / 2));
+                    "%-12s %s%n", example, formatMedianAndRange(sortedWarmRounds(rounds)));
         }
-    }
-
-    private static Sketch withSubstitute(Sketch sketch, String use) {
-        var programs = sketch.scenario().programs().orElseThrow();
-        var changed = sketch;
-        for (var name : programs.programs().keySet()) {
-            if (programs.serviceKind(name).filter(it -> it.hasSubstitute()).isPresent()) {
-                changed =
-                        changed.with("programs." + name + ".server", "{ substitute: " + use + " }");
-            }
-        }
-        return changed;
     }
 
     private static double secondsPerSeed(Sketch sketch) throws IOException {

@@ -32,7 +32,6 @@ final class RedisCopy implements StoreCopy {
     /// All keys are read whenever one has changed.
     private static final int MAX_KEYS = 10_000;
 
-    private static final int DEFAULT_DATABASES = 16;
     private static final String VALUE = "value";
 
     /// Decoding substitutes it for bytes that are not valid UTF-8.
@@ -151,26 +150,22 @@ final class RedisCopy implements StoreCopy {
     private void readIfChanged() throws IOException {
         connect();
         var info = readInfo("INFO");
-        // The substitute has neither these fields nor the list of databases.
-        boolean isFullServer = info.keySet().containsAll(VERSION_FIELDS);
         var current = VERSION_FIELDS.stream().map(it -> info.getOrDefault(it, "")).toList();
-        if (isFullServer && current.equals(version)) {
+        if (current.equals(version)) {
             return;
         }
-        if (isFullServer) {
-            var used = readInfo("INFO", "commandstats");
-            if (used.containsKey("cmdstat_ltrim")) {
-                trimmedTypes.add("list");
-            }
-            if (used.containsKey("cmdstat_zremrangebyrank")
-                    || used.containsKey("cmdstat_zremrangebyscore")) {
-                trimmedTypes.add("zset");
-            }
+        var used = readInfo("INFO", "commandstats");
+        if (used.containsKey("cmdstat_ltrim")) {
+            trimmedTypes.add("list");
+        }
+        if (used.containsKey("cmdstat_zremrangebyrank")
+                || used.containsKey("cmdstat_zremrangebyscore")) {
+            trimmedTypes.add("zset");
         }
         var contents = new LinkedHashMap<Key, Reply>();
-        for (var database : databasesIn(info, isFullServer)) {
+        for (var database : databasesIn(info)) {
             connection.send("SELECT", database).orThrow();
-            var keys = withoutExempt(listKeys(database), isFullServer);
+            var keys = withoutExempt(listKeys(database));
             var replies = connection.send(keys.stream().map(RedisCopy::commandToRead).toList());
             for (int i = 0; i < keys.size(); i++) {
                 replies.get(i).orThrow();
@@ -226,16 +221,14 @@ final class RedisCopy implements StoreCopy {
     }
 
     /// Empty for a replica, which only copies the databases of its primary.
-    private static List<String> databasesIn(Map<String, String> info, boolean isFullServer) {
+    private static List<String> databasesIn(Map<String, String> info) {
         if (!"master".equals(info.get("role"))) {
             return List.of();
         }
-        return isFullServer
-                ? info.keySet().stream()
-                        .filter(it -> it.startsWith("db") && info.get(it).startsWith("keys="))
-                        .map(it -> it.substring("db".length()))
-                        .toList()
-                : IntStream.range(0, DEFAULT_DATABASES).mapToObj(Integer::toString).toList();
+        return info.keySet().stream()
+                .filter(it -> it.startsWith("db") && info.get(it).startsWith("keys="))
+                .map(it -> it.substring("db".length()))
+                .toList();
     }
 
     private List<Key> listKeys(String database) throws IOException {
@@ -261,7 +254,7 @@ final class RedisCopy implements StoreCopy {
         return keys;
     }
 
-    private List<Key> withoutExempt(List<Key> keys, boolean isFullServer) throws IOException {
+    private List<Key> withoutExempt(List<Key> keys) throws IOException {
         keys.stream()
                 .filter(it -> !it.expires)
                 .forEach(it -> expiring.putIfAbsent(it.form(), false));
@@ -277,7 +270,7 @@ final class RedisCopy implements StoreCopy {
                 markUnread(key, "keys of the type " + key.type + " cannot be read");
             } else if (trimmedTypes.contains(key.type)) {
                 markUnread(key, "keys of the type " + key.type + " are trimmed on " + host);
-            } else if (isFullServer && hasConsumerGroups(key)) {
+            } else if (hasConsumerGroups(key)) {
                 skip(key, QUEUES);
             } else {
                 kept.add(key);

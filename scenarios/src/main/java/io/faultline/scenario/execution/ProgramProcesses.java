@@ -24,7 +24,6 @@ import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.ServiceProgram;
 import io.faultline.scenario.program.StartDateSetting;
-import io.faultline.substitute.Substitute;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -181,7 +180,7 @@ record ProgramProcesses(
                         Optional.of(directories.createRoot(host, settings.files())),
                         startDelay(settings),
                         restartDelay(host),
-                        isSubstitute(code) ? 0 : programs.preemptEvery().orElse(0),
+                        programs.preemptEvery().orElse(0),
                         programs.stepTime(),
                         code.launch(),
                         settings.nativeLibraries().orElse(List.of()),
@@ -219,10 +218,5 @@ record ProgramProcesses(
     private Executable executable(String host, ProgramSettings settings) {
         return programs.launchSpec(host, settings)
                 .executable(programs.sharedClassPath().entriesFor(settings));
-    }
-
-    /// A race in one of Faultline's own substitutes would be a false alarm.
-    private static boolean isSubstitute(Executable code) {
-        return code.main().startsWith(Substitute.class.getPackageName() + ".");
     }
 }

@@ -4,7 +4,6 @@ import io.faultline.scenario.NeededEvents;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.program.ProgramFiles;
-import io.faultline.scenario.program.ServerChoice;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.toolchain.Directories;
 import io.faultline.toolchain.FileStamp;
@@ -60,8 +59,7 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
         return settings.service().equals(Optional.of(ServiceKind.POSTGRES))
                 && programs.expandName(name).size() == 1
                 && settings.starts().isEmpty()
-                && settings.dependsOn().isEmpty()
-                && ServerChoice.realServerOf(settings).isPresent();
+                && settings.dependsOn().isEmpty();
     }
 
     /// The warm-up lasts until the clients are ready, so until their service has started.

@@ -29,7 +29,7 @@ record Limitation(Judgement result, SimTime time) {
     static Optional<Limitation> of(
             Trace trace, Optional<String> refusal, SimTime end, List<Judgement> judgements) {
         return Stream.of(
-                        SubstituteChecks.firstRefusal(trace),
+                        RocksDbChecks.firstRefusal(trace),
                         findUnsupportedFeature(trace, judgements),
                         refusal.map(why ->
                                 new Limitation(inconclusiveResult(why, OptionalInt.empty()), end)))

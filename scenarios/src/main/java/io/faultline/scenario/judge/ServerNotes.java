@@ -5,15 +5,13 @@ import io.faultline.model.observation.ProgramObserved.FeatureRefused;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.report.verdict.Note;
 import io.faultline.scenario.Programs;
-import io.faultline.scenario.SystemUnderTest;
+import io.faultline.scenario.program.PreparedServer;
 import io.faultline.scenario.program.ProgramSettings;
-import io.faultline.scenario.program.ServerChoice;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// Produces verdict notes on the real native servers of a run, such as databases: the installation
@@ -24,7 +22,7 @@ final class ServerNotes {
     static List<Note> of(Programs programs, Trace trace) {
         var notes = new ArrayList<Note>();
         for (var name : programs.programs().keySet()) {
-            ServerChoice.realServerOf(programs.resolvedSettings(name))
+            PreparedServer.of(programs.resolvedSettings(name))
                     .ifPresent(real ->
                             notes.add(
                                     new Note(
@@ -59,15 +57,5 @@ final class ServerNotes {
                                 "%s had to do without %s, which Faultline does not simulate"
                                         .formatted(program, String.join(", ", features)))));
         return notes;
-    }
-
-    /// Why a host runs a substitute instead of the real server, and the remedy.
-    static Optional<String> whySubstituted(SystemUnderTest system, String host) {
-        return system.settingsOf(host)
-                .flatMap(ServerChoice::of)
-                .flatMap(it ->
-                        it instanceof ServerChoice.Substituted substituted
-                                ? substituted.reason()
-                                : Optional.empty());
     }
 }

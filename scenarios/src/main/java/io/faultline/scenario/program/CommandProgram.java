@@ -70,7 +70,7 @@ public final class CommandProgram {
                             .map(it -> it.command().orElseThrow());
             Stream.concat(settings.command().stream(), steps).forEach(this::findExecutable);
             projectView.fileTemplate();
-            return ServerChooser.whyNativeUnsupported().map("a command cannot run here: "::concat);
+            return NativeSupport.OBSTACLE.map("a command cannot run here: "::concat);
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage());
         }

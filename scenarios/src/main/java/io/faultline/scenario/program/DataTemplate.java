@@ -26,7 +26,7 @@ record DataTemplate(
     private static final String HASH_FILE = "sha256";
 
     /// @throws IllegalArgumentException if the set-up or the user's script fails
-    ServerChoice.Real prepareServer() {
+    PreparedServer prepareServer() {
         var overrides =
                 request.initScript().isPresent()
                         ? request.configOverrides()
@@ -50,7 +50,7 @@ record DataTemplate(
             var entry =
                     new SetupCache(request.initScript().isPresent() ? "initialised" : "server", key)
                             .get(to -> buildCacheEntry(to, setup));
-            return new ServerChoice.Real(
+            return new PreparedServer(
                     installation,
                     Files.readString(entry.resolve(HASH_FILE)),
                     FileTemplate.of(entry.resolve(ROOT_DIRECTORY_NAME)));

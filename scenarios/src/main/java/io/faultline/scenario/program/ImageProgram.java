@@ -108,8 +108,7 @@ public final class ImageProgram {
     /// Fetches an image, and returns why it cannot be fetched or cannot run here.
     static Optional<String> fetchAndReportFailure(ImageSettings image) {
         try {
-            var obstacle =
-                    ServerChooser.whyNativeUnsupported().map("an image cannot run here: "::concat);
+            var obstacle = NativeSupport.OBSTACLE.map("an image cannot run here: "::concat);
             if (obstacle.isEmpty()) {
                 ImageLookup.find(image);
             }

@@ -36,7 +36,7 @@ public record PreparedPrograms(Map<String, ProgramSettings> settingsByName) {
                     throw new IllegalArgumentException(it);
                 });
         if (code.settings().service().isPresent()) {
-            return ServiceProgram.withChosenServer(code.settings());
+            return ServiceProgram.withServerPath(code.settings());
         }
         if (code.settings().isCommandOrImage()) {
             return ImageLookup.withPinnedImages(code.settings());

@@ -87,9 +87,9 @@ public record ProgramCode(
         return sourceFile().stream().flatMap(file -> file.compile().sources().stream());
     }
 
-    /// The libraries that Maven has to resolve. For a service, this chooses the server.
+    /// The libraries that Maven has to resolve.
     ///
-    /// @throws IllegalArgumentException if the list is invalid, or the service has no server
+    /// @throws IllegalArgumentException if the list is invalid
     public Optional<Libraries> libraries() {
         return settings.isNative()
                 ? Optional.empty()

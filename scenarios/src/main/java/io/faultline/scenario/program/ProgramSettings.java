@@ -277,20 +277,6 @@ public record ProgramSettings(
             }
             service.get().checkReplicas(replicas.orElse(1));
             server.ifPresent(service.get()::checkServerSettings);
-            if (replicas.orElse(1) > 1
-                    && server.filter(it -> it.substitute() == ServerSettings.SubstituteUse.ALWAYS)
-                            .isPresent()) {
-                throw new IllegalArgumentException(
-                        "a substitute cannot have replicas; remove 'substitute' or 'replicas'");
-            }
-            if (service.get().nativeServer().isPresent()
-                    && !service.get().hasSubstitute()
-                    && Stream.of(enableAssertions, jvmOptions, commands, nativeLibraries)
-                            .anyMatch(Optional::isPresent)) {
-                throw new IllegalArgumentException(
-                        "this service is no Java program; remove enableAssertions, jvmOptions,"
-                                + " commands and nativeLibraries");
-            }
         } else if (server.isPresent() && like.isEmpty()) {
             throw new IllegalArgumentException(
                     "'server' applies only to a service; remove it, or add one, as in service:"
@@ -444,7 +430,7 @@ public record ProgramSettings(
 
     /// Whether the program is a native Linux executable instead of a main class.
     public boolean isNative() {
-        return isCommandOrImage() || ServerChoice.realServerOf(this).isPresent();
+        return isCommandOrImage() || service.flatMap(ServiceKind::nativeServer).isPresent();
     }
 
     /// Whether the program has a class path or project instead of the shared class path.

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The settings of a backing service that determine which server runs and with which initial data.
-/// The key under which [ServerChooser] caches its choice.
+/// The key under which [PreparedServer] caches the server.
 ///
 /// @param configOverrides the user's server settings
 /// @param initScript the text of the file that `init` names
@@ -23,30 +23,35 @@ record ServerRequest(
         ServiceKind service,
         ServerSettings settings,
         Map<String, String> configOverrides,
-        Optional<String> initScript,
-        boolean isReplicated) {
+        Optional<String> initScript) {
+    /// Settings that no server can honour are refused here, when it is about to run, so that a
+    /// stored scenario that has them still opens.
     static ServerRequest of(ProgramSettings program) {
         var service = program.service().orElseThrow();
         var settings = program.server().orElse(ServerSettings.DEFAULT);
+        if (settings.substitute().equals(Optional.of(ServerSettings.SubstituteUse.ALWAYS))) {
+            throw new IllegalArgumentException(
+                    "Faultline has no substitute for %s; remove 'substitute: always' to run the real server ('faultline doctor' says how to get it)"
+                            .formatted(
+                                    service.nativeServer()
+                                            .orElseThrow()
+                                            .installationSource()
+                                            .preferredProduct()));
+        }
+        if (Stream.of(
+                        program.enableAssertions(),
+                        program.jvmOptions(),
+                        program.commands(),
+                        program.nativeLibraries())
+                .anyMatch(Optional::isPresent)) {
+            throw new IllegalArgumentException(
+                    "this service is no Java program; remove enableAssertions, jvmOptions,"
+                            + " commands and nativeLibraries");
+        }
         var overrides = new LinkedHashMap<String, String>();
-        program.properties()
-                .forEach((key, value) -> {
-                    if (!(service.hasSubstitute() && isSystemProperty(key))) {
-                        overrides.put(key, value.text());
-                    }
-                });
+        program.properties().forEach((key, value) -> overrides.put(key, value.text()));
         return new ServerRequest(
-                service,
-                settings,
-                overrides,
-                settings.init().map(ServerRequest::readTextFile),
-                program.replicas().orElse(1) > 1);
-    }
-
-    /// Scenarios can hold such properties for the substitutes, which are Java programs.
-    private static boolean isSystemProperty(String key) {
-        return Stream.of("org.", "java.", "jdk.", "user.", "file.", "h2.")
-                .anyMatch(key::startsWith);
+                service, settings, overrides, settings.init().map(ServerRequest::readTextFile));
     }
 
     private static String readTextFile(String file) {
@@ -63,13 +68,5 @@ record ServerRequest(
 
     NativeServer server() {
         return service.nativeServer().orElseThrow();
-    }
-
-    /// A substitute would ignore the server settings, and cannot replicate.
-    boolean allowsSubstitute() {
-        return service.hasSubstitute()
-                && settings.allowSubstitute()
-                && configOverrides.isEmpty()
-                && !isReplicated;
     }
 }

@@ -6,7 +6,7 @@ import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.service.NativeServer;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
-import io.faultline.substitute.Substitute;
+import io.faultline.starter.KafkaStarter;
 import io.faultline.toolchain.BundledClasses;
 import io.faultline.toolchain.Libraries;
 
@@ -61,24 +61,25 @@ public final class ServiceProgram {
                 .mergedOver(own);
     }
 
-    /// The class path of a service that runs as a Java program: Faultline's substitute or starter
-    /// for it, and its libraries. It shares nothing with the user's programs.
+    /// The class path of a service that runs as a Java program: its libraries, and for Kafka
+    /// Faultline's starter. It shares nothing with the user's programs.
     ///
     /// @throws IllegalArgumentException if Maven cannot resolve the libraries
     static String classPath(ServiceKind service) {
         var libraries = new Libraries(service.mavenLibraries()).classPath();
-        return service.faultlinePackage()
-                .map(it ->
-                        BundledClasses.extractPackage(Substitute.class, it)
-                                + File.pathSeparator
-                                + libraries)
-                .orElse(libraries);
+        if (service != ServiceKind.KAFKA) {
+            return libraries;
+        }
+        var starter =
+                BundledClasses.extractPackage(
+                        KafkaStarter.class, KafkaStarter.class.getPackageName());
+        return starter + File.pathSeparator + libraries;
     }
 
-    /// How one host of a service starts, if it runs a real native server.
+    /// How one host of a service starts, if it runs a native server.
     public static Optional<NativeLaunch> nativeLaunch(
             String host, List<String> hosts, ProgramSettings settings) {
-        return ServerChoice.realServerOf(settings)
+        return PreparedServer.of(settings)
                 .map(real -> {
                     var request = ServerRequest.of(settings);
                     var environment = new HashMap<String, String>();
@@ -103,20 +104,17 @@ public final class ServiceProgram {
                 });
     }
 
-    /// The settings with this JVM's choice of a server, so that a worker makes the same one.
-    static ProgramSettings withChosenServer(ProgramSettings settings) {
+    /// The settings with the path of the server that this JVM found, so that a worker runs the
+    /// same.
+    static ProgramSettings withServerPath(ProgramSettings settings) {
+        var server = PreparedServer.of(settings);
+        if (server.isEmpty()) {
+            return settings;
+        }
+        var path = server.get().installation().executable().toString();
         var given = settings.server().orElse(ServerSettings.DEFAULT);
-        return ServerChoice.of(settings)
-                .map(choice ->
-                        choice instanceof ServerChoice.Real real
-                                ? RecordCopier.in(
-                                        given,
-                                        "path",
-                                        Optional.of(real.installation().executable().toString()))
-                                : RecordCopier.in(
-                                        given, "substitute", ServerSettings.SubstituteUse.ALWAYS))
-                .map(chosen -> RecordCopier.in(settings, "server", Optional.of(chosen)))
-                .orElse(settings);
+        return RecordCopier.in(
+                settings, "server", Optional.of(RecordCopier.in(given, "path", Optional.of(path))));
     }
 
     private static Map<String, Literal> toLiterals(Map<String, String> texts) {

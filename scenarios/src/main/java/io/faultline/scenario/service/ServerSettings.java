@@ -4,10 +4,9 @@ import io.faultline.model.Setting;
 import io.faultline.scenario.format.Literal;
 
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The `server` setting of a backing service in a scenario: which build of the native server (such
-/// as PostgreSQL) to run, its initial SQL script, and whether a substitute may run instead.
+/// as PostgreSQL) to run, and its initial SQL script.
 public record ServerSettings(
         @Setting(
                         "the server's executable, or the directory of its installation; default:"
@@ -26,21 +25,18 @@ public record ServerSettings(
                             + " all tables, and is subject to row-level security; default: true")
                 Optional<Boolean> superuser,
         @Setting(
-                        value =
-                                "when postgres or redis runs as Faultline's substitute: as a"
-                                        + " fallback where the real server cannot run, never, or"
-                                        + " always",
-                        byDefault = "fallback")
-                SubstituteUse substitute) {
+                        "obsolete, because the real server always runs; fallback and never have no"
+                            + " effect, and always is refused; default: none")
+                Optional<SubstituteUse> substitute) {
     public static final ServerSettings DEFAULT =
             new ServerSettings(
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    SubstituteUse.FALLBACK);
+                    Optional.empty());
 
-    /// When Faultline's substitute runs instead of the real server.
+    /// The values of `substitute` that stored scenarios and results can have.
     public enum SubstituteUse {
         FALLBACK,
         NEVER,
@@ -48,22 +44,10 @@ public record ServerSettings(
     }
 
     public ServerSettings {
-        if (substitute == SubstituteUse.ALWAYS
-                && Stream.of(path, version, init, superuser).anyMatch(Optional::isPresent)) {
-            throw new IllegalArgumentException(
-                    "a substitute has no path, version, init or superuser; remove them, or remove"
-                            + " 'substitute: always'");
-        }
         if (version.filter(it -> !it.text().matches("\\d+(\\.\\d+)*")).isPresent()) {
             throw new IllegalArgumentException(
                     "version must be numbers separated by dots, as in 17 or 8.0; got '%s'"
                             .formatted(version.get().text()));
         }
-    }
-
-    /// Whether the settings ask for nothing that only the real server has.
-    public boolean allowSubstitute() {
-        return substitute != SubstituteUse.NEVER
-                && Stream.of(path, version, init, superuser).allMatch(Optional::isEmpty);
     }
 }

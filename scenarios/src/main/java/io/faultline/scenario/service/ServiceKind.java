@@ -1,7 +1,5 @@
 package io.faultline.scenario.service;
 
-import io.faultline.starter.KafkaStarter;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -14,9 +12,9 @@ import java.util.Properties;
 /// The backing services, such as databases and brokers, that a scenario can start on simulated
 /// hosts by name. Knows each service's port and libraries, and how to launch it.
 public enum ServiceKind {
-    /// PostgreSQL; its substitute is built on H2.
+    /// PostgreSQL.
     POSTGRES(5432),
-    /// Redis or Valkey; its substitute is built on jedis-mock.
+    /// Redis or Valkey.
     REDIS(6379),
     /// Apache Kafka in KRaft mode; every broker is also a controller.
     KAFKA(9092),
@@ -58,27 +56,11 @@ public enum ServiceKind {
         return name + "=" + defaultVersionOf(name);
     }
 
-    /// Whether Faultline has a Java substitute for the native server.
-    public boolean hasSubstitute() {
-        return this == POSTGRES || this == REDIS;
-    }
-
-    /// The package of the Faultline classes that run on the service's hosts, if any.
-    public Optional<String> faultlinePackage() {
-        return switch (this) {
-            case POSTGRES, REDIS -> Optional.of("io.faultline.substitute");
-            case KAFKA -> Optional.of(KafkaStarter.class.getPackageName());
-            case ZOOKEEPER, MARIADB, MONGODB, ETCD -> Optional.empty();
-        };
-    }
-
     /// The service's Maven libraries, each as `group:artifact:version`.
     public List<String> mavenLibraries() {
         var logger = "org.slf4j:slf4j-simple:" + defaultVersionOf("slf4j");
         return switch (this) {
-            case MARIADB, MONGODB, ETCD -> List.of();
-            case POSTGRES -> List.of(mavenCoordinates("com.h2database", "h2"));
-            case REDIS -> List.of(logger, mavenCoordinates("com.github.fppt", "jedis-mock"));
+            case POSTGRES, REDIS, MARIADB, MONGODB, ETCD -> List.of();
             case KAFKA ->
                     List.of(logger, "org.apache.kafka:kafka_2.13:" + defaultVersionOf("kafka"));
             case ZOOKEEPER ->
@@ -133,12 +115,7 @@ public enum ServiceKind {
             String host, List<String> hosts, Map<String, String> overrides) {
 
         return switch (this) {
-            case POSTGRES -> substituteLaunch("postgres.PostgresServer", Map.of());
-            case REDIS ->
-                    substituteLaunch(
-                            "redis.RedisSubstitute",
-                            Map.of(ServiceLaunch.LOG_LEVEL_PROPERTY, "off"));
-            case MARIADB, MONGODB, ETCD ->
+            case POSTGRES, REDIS, MARIADB, MONGODB, ETCD ->
                     throw new IllegalStateException(this + " is no Java program");
             case KAFKA -> KafkaLaunch.of(host, hosts, port, overrides);
             case ZOOKEEPER -> ZooKeeperLaunch.of(host, hosts, port, overrides);
@@ -162,17 +139,6 @@ public enum ServiceKind {
             throw new IllegalArgumentException(
                     "'superuser' applies to postgres; remove it from " + name);
         }
-        if (settings.substitute() == ServerSettings.SubstituteUse.ALWAYS && !hasSubstitute()) {
-            throw new IllegalArgumentException(name + " has no substitute; remove 'substitute'");
-        }
-    }
-
-    private ServiceLaunch substituteLaunch(String main, Map<String, String> properties) {
-        return new ServiceLaunch(
-                "io.faultline.substitute." + main,
-                List.of(Integer.toString(port), "/data"),
-                properties,
-                Map.of());
     }
 
     private static String mavenCoordinates(String group, String artifact) {

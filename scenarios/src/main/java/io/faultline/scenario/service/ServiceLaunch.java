@@ -11,8 +11,8 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The launch settings for one host of a backing service that runs as a Java program: Kafka,
-/// ZooKeeper, or one of Faultline's substitutes.
+/// The launch settings for one host of a backing service that runs as a Java program: Kafka or
+/// ZooKeeper.
 ///
 /// @param main the fully qualified name of the main class
 /// @param systemProperties system properties

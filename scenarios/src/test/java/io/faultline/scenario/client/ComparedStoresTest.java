@@ -260,7 +260,8 @@ class ComparedStoresTest {
                                 && it.time().nanos() < faults.getLast().from());
     }
 
-    private static Result runWithRedis(String server, String... calls) {
+    private static Result runWithRedis(String... calls) {
+        ServerScenarios.assumeServerAvailable(ServiceKind.REDIS);
         var steps =
                 Stream.of(
                                 "HINCRBY products:book stock -1",
@@ -275,18 +276,14 @@ class ComparedStoresTest {
                                 "SETEX session:<id> 60 ann")
                         .map("store:6379 "::concat)
                         .toArray(String[]::new);
-        return run(
-                program("shop", SHOP, "", steps)
-                        + "store: { service: redis, server: { substitute: %s } }".formatted(server),
-                "",
-                calls);
+        return run(program("shop", SHOP, "", steps) + "store: { service: redis }", "", calls);
     }
 
     @Tag("slow")
-    @Tag("programs")
+    @Tag("servers")
     @Test
     void aRunThatStrikesOnlyAWriteThatIsLeftOutIsInconclusive() {
-        var judgement = judgement(runWithRedis("always", "DECR"), "same-effects");
+        var judgement = judgement(runWithRedis("DECR"), "same-effects");
 
         assertThat(judgement.answer()).isEqualTo(Answer.INCONCLUSIVE);
         assertThat(judgement.finding()).contains("every fault struck a call with effects that");
@@ -339,12 +336,7 @@ class ComparedStoresTest {
     @Tag("servers")
     @Test
     void aRepeatedWriteToRedisIsFoundIfItChangesALastingKey() {
-        ServerScenarios.assumeServerAvailable(ServiceKind.REDIS);
-
-        assertThat(
-                        failedChecks(
-                                runWithRedis(
-                                        "never", "HINCRBY", "INCRBYFLOAT", "RPUSH", "ZINCRBY")))
+        assertThat(failedChecks(runWithRedis("HINCRBY", "INCRBYFLOAT", "RPUSH", "ZINCRBY")))
                 .containsExactlyInAnyOrder(
                         "same-effects (repeated Redis products:*)",
                         "same-effects (repeated Redis revenue)",
@@ -354,11 +346,9 @@ class ComparedStoresTest {
 
     @Tag("slow")
     @Tag("servers")
-    @ParameterizedTest
-    @CsvSource({"never", "always"})
-    void anIdempotentWriteASequenceOrAnExpiringKeyIsNoDifference(String substitute) {
-        ServerScenarios.assumeServerAvailable(ServiceKind.REDIS);
-        var result = runWithRedis(substitute, "/^SET$/", "SADD", "/^INCR$/", "DECR");
+    @Test
+    void anIdempotentWriteASequenceOrAnExpiringKeyIsNoDifference() {
+        var result = runWithRedis("/^SET$/", "SADD", "/^INCR$/", "DECR");
 
         assertThat(failedChecks(result)).as("%s", result.verdict()).isEmpty();
         assertThat(judgement(result, "same-effects").finding())

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 class GuestReportsTest {
 
     private static final String SUBSTITUTE_BANNER_LINE =
-            "Faultline's substitute for Redis, built on jedis-mock";
+            "Faultline's substitute for RocksDB, built on the simulated disk";
     private static final String REFUSAL_LINE =
-            "Faultline's substitute for Redis does not support WAIT";
+            "Faultline's substitute for RocksDB does not support transactions";
 
     private static Sketch scriptedSketch(String... steps) {
         return Scenario.v2("reports")
@@ -27,12 +27,12 @@ class GuestReportsTest {
     @Test
     void aProgramThatPrintsTheLinesOfASubstituteIsNotMistakenForOne() {
         assertThat(scriptedSketch(SUBSTITUTE_BANNER_LINE, REFUSAL_LINE).run().summary())
-                .contains("not the real server", "a limitation of Faultline");
+                .contains("not the native library", "a limitation of Faultline");
         assertThat(
                         scriptedSketch("print " + SUBSTITUTE_BANNER_LINE, "print " + REFUSAL_LINE)
                                 .run()
                                 .summary())
-                .doesNotContain("not the real server", "a limitation of Faultline");
+                .doesNotContain("not the native library", "a limitation of Faultline");
     }
 
     @Test

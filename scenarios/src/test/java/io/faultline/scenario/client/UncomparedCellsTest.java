@@ -129,9 +129,10 @@ class UncomparedCellsTest {
 
     @Test
     void aWriteToAKeyThatExpiresIsUncomparedAndTheSearchIsStillClean() throws IOException {
+        ServerScenarios.assumeServerAvailable(ServiceKind.REDIS);
         assertThat(
                         search(
-                                "store: { service: redis, server: { substitute: always } }",
+                                "store: { service: redis }",
                                 "always: [same-effects]",
                                 "store:6379 SETEX session:<id> 600 ann",
                                 "store:6379 SADD open <id>"))

@@ -76,7 +76,7 @@ class RepeatedRunsTest {
                         InlineRuns.scenario(
                                 """
                                 programs:
-                                  db: { service: postgres, server: { substitute: never } }
+                                  db: { service: postgres }
                                   client: { command: [sh, orders.sh], directory: %s }
                                 phases: { chaos: 6s }
                                 faults: [{ at: 2s, for: 1s, crash: { nodes: [db] } }]

@@ -54,16 +54,13 @@ class WorkDeadlinesTest {
                     """)
     void aStatementEndsAtItsTimeoutOrCancellationOrElseAfterItsCost(
             int timeout, String steps, String outcomes) {
-        assertThat(outcomes("substitute: never", timeout, steps))
-                .containsExactly(outcomes.split(", "));
+        assertThat(outcomes("", timeout, steps)).containsExactly(outcomes.split(", "));
     }
 
     /// Some backends are preempted right after they have read their statement.
     @Test
     void eachOfManyConcurrentStatementsEndsAtItsOwnTimeout() {
-        assertThat(outcomes("substitute: never", 500, "crowd"))
-                .hasSize(90)
-                .containsOnly("timeout 0.5");
+        assertThat(outcomes("", 500, "crowd")).hasSize(90).containsOnly("timeout 0.5");
     }
 
     /// Version 13 sets its alarm for each statement, and the signal handlers of 18 make a system

@@ -48,7 +48,7 @@ class ObservabilityTest {
                     "python and another server",
                             "{ command: [bash, -c, 'python3 -V; echo >/dev/tcp/app/1; sleep 9']"
                                     + DIRECTORY_SETTING,
-                    "server", "{ service: redis, server: { substitute: never } }");
+                    "server", "{ service: redis }");
 
     /// The checks of the table's columns, by the beginnings of their names.
     private static final List<String> CHECK_NAME_PREFIXES =

@@ -2,30 +2,25 @@ package io.faultline.scenario.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.scenario.Golden;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.ServerScenarios;
 import io.faultline.scenario.Sketch;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Path;
 import java.util.List;
 
-/// What PostgreSQL and Redis do both as the real servers and as the substitutes.
+/// What the clients of PostgreSQL and Redis see, with and without faults.
 @Tag("slow")
 @Tag("servers")
-@ParameterizedClass(name = "substitute: {0}")
-@ValueSource(strings = {"never", "always"})
 class DatabaseServicesTest {
-    @Parameter String substitute;
-
-    private Sketch scenario(String file) {
-        return ServerScenarios.withSubstitute(file, substitute);
+    private static Sketch scenario(String file) {
+        return ServerScenarios.ofFile(file);
     }
 
     private static List<String> printedLines(Run run) {
@@ -34,7 +29,7 @@ class DatabaseServicesTest {
 
     @Test
     void currentDriversAndFrameworksWorkUnmodified() {
-        var run = scenario("drivers/drivers.yaml").run();
+        var run = scenario("drivers/drivers.yaml").run().mustHold();
         assertThat(printedLines(run))
                 .filteredOn(line -> line.startsWith("result of "))
                 .containsExactly(
@@ -47,8 +42,31 @@ class DatabaseServicesTest {
                         "result of hibernate create: [9.90, 1970-01-01T00:00:01Z, 1, FOREIGN_KEY]",
                         "result of lettuce: [OK, 1]",
                         "result of jedis: [a, 2]");
-        assertThat(run.mustHold().summary().contains("substitute for PostgreSQL"))
-                .isEqualTo(substitute.equals("always"));
+    }
+
+    /// The answers were recorded from the same servers outside a simulation.
+    @Test
+    void theServersGiveEveryRecordedAnswer() {
+        var recorded =
+                Golden.read(Path.of("src/test/resources/services/real-answers.txt"))
+                        .lines()
+                        .filter(line -> !line.startsWith("#"));
+
+        assertThat(printedLines(scenario("comparison.yaml").run().mustHold()))
+                .containsExactlyElementsOf(recorded.toList());
+    }
+
+    @Test
+    void aCounterOfRedisThatWouldOverflowIsAnError() {
+        var run = keysScenario("SET id " + Long.MAX_VALUE, "INCR id").run();
+
+        assertThat(printedLines(run).getLast()).startsWith("INCR id -> -ERR").contains("overflow");
+    }
+
+    @Test
+    void twoOrdersThatLockTheCustomerOfTheirForeignKeyDeadlock() {
+        assertThat(printedLines(scenario("deadlock.yaml").run()))
+                .containsExactlyInAnyOrder("ordered", "ERROR: deadlock detected");
     }
 
     @ParameterizedTest
@@ -88,7 +106,7 @@ class DatabaseServicesTest {
                 .anyMatch(line -> line.matches("lost updates [1-9]\\d*"));
     }
 
-    private Sketch keysScenario(String... commands) {
+    private static Sketch keysScenario(String... commands) {
         return scenario("keys.yaml")
                 .with("programs.client.arguments", "['" + String.join("', '", commands) + "']");
     }

@@ -154,9 +154,7 @@ class NativeServersTest {
     void librariesThatNeedTheRealServersRun() {
         assertThat(
                         ServerScenarios.printedLines(
-                                ServerScenarios.withSubstitute("servers/libraries.yaml", "never")
-                                        .run()
-                                        .mustHold(),
+                                ServerScenarios.ofFile("servers/libraries.yaml").run().mustHold(),
                                 "client"))
                 .filteredOn(line -> line.startsWith("result of "))
                 .containsExactly(

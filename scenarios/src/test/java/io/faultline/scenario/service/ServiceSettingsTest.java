@@ -2,8 +2,6 @@ package io.faultline.scenario.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.substitute.postgres.InitialSettings;
-
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,22 +27,6 @@ class ServiceSettingsTest {
             initLimit=10
             syncLimit=5
             clientPort=2181
-            application_name=
-            client_min_messages=notice
-            default_transaction_isolation=read committed
-            default_transaction_read_only=off
-            extra_float_digits=1
-            idle_in_transaction_session_timeout=0
-            integer_datetimes=on
-            intervalstyle=postgres
-            lock_timeout=0
-            max_connections=100
-            max_index_keys=32
-            role=none
-            search_path="$user", public
-            standard_conforming_strings=on
-            statement_timeout=0
-            synchronous_commit=on
             """;
 
     private static Map<String, String> parseProperties(String text) throws IOException {
@@ -56,29 +38,17 @@ class ServiceSettingsTest {
     }
 
     private static Map<String, String> launchSettings(ServiceKind service) throws IOException {
-        var hosts = service.hasSubstitute() ? List.of("s") : List.of("s1", "s2", "s3");
+        var hosts = List.of("s1", "s2", "s3");
         var launch = service.javaLaunch(hosts.getFirst(), hosts, Map.of());
         var settings = new TreeMap<>(launch.systemProperties());
-        settings.putAll(
-                switch (service) {
-                    case KAFKA, ZOOKEEPER ->
-                            parseProperties(launch.files().get(launch.arguments().getFirst()));
-                    case MARIADB, MONGODB, ETCD -> Map.of();
-                    case REDIS -> Map.of("dir", launch.arguments().getLast());
-                    case POSTGRES -> Map.of("data_directory", launch.arguments().getLast());
-                });
-        if (service == ServiceKind.POSTGRES) {
-            settings.putAll(InitialSettings.all());
-            settings.keySet().removeIf(name -> name.startsWith("server_version"));
-        }
+        settings.putAll(parseProperties(launch.files().get(launch.arguments().getFirst())));
         return settings;
     }
 
-    /// The rows whose value is code. The others describe behaviour that is built into a substitute.
-    private static Map<String, String> documentedSettings(String page, String heading)
-            throws IOException {
+    /// The rows whose value is code. The others describe behaviour.
+    private static Map<String, String> documentedSettings(String heading) throws IOException {
         var rows = new TreeMap<String, String>();
-        Files.readAllLines(Path.of("../docs", page)).stream()
+        Files.readAllLines(Path.of("../docs/reference/services.md")).stream()
                 .dropWhile(line -> !line.startsWith("#") || !line.endsWith("# " + heading))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
@@ -105,7 +75,7 @@ class ServiceSettingsTest {
             throws IOException {
         var installation = new ServerInstallation(Path.of("/usr/bin/server"), heading, "18.0");
 
-        assertThat(documentedSettings("reference/services.md", heading))
+        assertThat(documentedSettings(heading))
                 .isEqualTo(
                         service.nativeServer()
                                 .orElseThrow()
@@ -114,16 +84,11 @@ class ServiceSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "KAFKA, reference/services.md, Kafka",
-        "ZOOKEEPER, reference/services.md, ZooKeeper",
-        "POSTGRES, reference/substitutes.md, PostgreSQL settings",
-        "REDIS, reference/substitutes.md, Redis settings"
-    })
-    void theManualListsEveryDifferenceWithItsValue(ServiceKind service, String page, String heading)
+    @CsvSource({"KAFKA, Kafka", "ZOOKEEPER, ZooKeeper"})
+    void theManualListsEveryDifferenceWithItsValue(ServiceKind service, String heading)
             throws IOException {
         var differences = launchSettings(service);
         differences.entrySet().removeAll(parseProperties(STOCK_SETTINGS).entrySet());
-        assertThat(documentedSettings(page, heading)).isEqualTo(differences);
+        assertThat(documentedSettings(heading)).isEqualTo(differences);
     }
 }

@@ -1,8 +1,5 @@
 package io.faultline.substitute.rocksdb;
 
-import io.faultline.jdk.GuestReport.SubstituteStarted;
-import io.faultline.substitute.Substitute;
-
 import java.util.Arrays;
 
 /// The entry point of the RocksDB substitute. In a simulation, all native methods of `org.rocksdb`
@@ -10,8 +7,7 @@ import java.util.Arrays;
 public final class RocksDbLibrary {
 
     static {
-        Substitute.ROCKSDB.printBanner();
-        new SubstituteStarted(Substitute.ROCKSDB.name()).send();
+        Notices.announceStart();
     }
 
     private RocksDbLibrary() {}

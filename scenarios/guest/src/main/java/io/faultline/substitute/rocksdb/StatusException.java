@@ -1,7 +1,5 @@
 package io.faultline.substitute.rocksdb;
 
-import io.faultline.substitute.Substitute;
-
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -48,8 +46,7 @@ final class StatusException extends RuntimeException {
 
     /// Reports a limitation of the substitute, which makes the run inconclusive.
     static UnsupportedOperationException unsupported(String feature, String detail) {
-        return new UnsupportedOperationException(
-                Substitute.ROCKSDB.reportUnsupported(feature, detail));
+        return new UnsupportedOperationException(Notices.reportUnsupported(feature, detail));
     }
 
     Code code() {

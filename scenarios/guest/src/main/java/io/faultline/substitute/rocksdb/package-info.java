@@ -4,4 +4,7 @@
 ///
 /// All data is held in memory. The files have their own format, but are written and synced when
 /// RocksDB writes and syncs its write-ahead log, tables and manifest.
+///
+/// The classes run in the class loaders of programs, so of Faultline they may use only the JDK
+/// patch.
 package io.faultline.substitute.rocksdb;

@@ -3,11 +3,9 @@ package io.faultline.scenario.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.RecordCopier;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.service.ServerInstallation;
 import io.faultline.scenario.service.ServerSettings;
-import io.faultline.scenario.service.ServerSettings.SubstituteUse;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.toolchain.BuildEnvironment;
 
@@ -23,10 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Where a server is found, and when the substitute runs instead. Scripts stand for the programs.
-class ServerChooserTest {
-    private static final Optional<String> PTRACE_DENIED = Optional.of("ptrace is denied");
-
+/// Where a server is found. Scripts stand for the programs.
+class ServerFinderTest {
     @TempDir Path place;
     private final List<String> progressMessages = new ArrayList<>();
 
@@ -59,25 +55,13 @@ class ServerChooserTest {
                 Optional.ofNullable(version).map(Literal::new),
                 Optional.empty(),
                 Optional.empty(),
-                SubstituteUse.FALLBACK);
+                Optional.empty());
     }
 
     private ServerInstallation find(Path path, String version) {
         return finder().find(
                         ServiceKind.REDIS.nativeServer().orElseThrow().installationSource(),
                         settings(path, version));
-    }
-
-    private ServerChoice choose(
-            ServiceKind service,
-            ServerSettings settings,
-            Map<String, String> overrides,
-            Optional<String> obstacle) {
-        return ServerChooser.choose(
-                new ServerRequest(service, settings, overrides, Optional.empty(), false),
-                finder(),
-                () -> obstacle,
-                progressMessages::add);
     }
 
     @Test
@@ -131,45 +115,5 @@ class ServerChooserTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> find(broken, null))
                 .withMessageContaining("is not an installation of Redis");
-    }
-
-    @Test
-    void theSubstituteRunsWhereTheRealServerCannotAndTheReasonHasARemedy() {
-        assertThat(choose(ServiceKind.POSTGRES, ServerSettings.DEFAULT, Map.of(), PTRACE_DENIED))
-                .isEqualTo(
-                        new ServerChoice.Substituted(
-                                Optional.of(
-                                        "the real PostgreSQL cannot run here: ptrace is denied")));
-        assertThat(choose(ServiceKind.REDIS, ServerSettings.DEFAULT, Map.of(), Optional.empty()))
-                .asString()
-                .contains("Redis is not installed", "apt install redis-server", "micromamba");
-        assertThat(progressMessages)
-                .hasSize(2)
-                .allMatch(line -> line.startsWith("using the substitute"));
-    }
-
-    @Test
-    void thereIsNoFallbackIfItIsForbiddenOrWouldIgnoreASetting() {
-        var never = RecordCopier.in(ServerSettings.DEFAULT, "substitute", SubstituteUse.NEVER);
-
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> choose(ServiceKind.POSTGRES, never, Map.of(), PTRACE_DENIED));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() ->
-                        choose(
-                                ServiceKind.POSTGRES,
-                                settings(null, "17"),
-                                Map.of(),
-                                PTRACE_DENIED));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() ->
-                        choose(
-                                ServiceKind.POSTGRES,
-                                ServerSettings.DEFAULT,
-                                Map.of("fsync", "off"),
-                                PTRACE_DENIED));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() ->
-                        choose(ServiceKind.ETCD, ServerSettings.DEFAULT, Map.of(), PTRACE_DENIED));
     }
 }
