@@ -5,6 +5,8 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.campaign.OwnFile;
 import io.faultline.scenario.export.ExportFormat;
 
+import org.apache.commons.io.output.WriterOutputStream;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -12,6 +14,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -57,7 +60,11 @@ final class ExportCommand implements Callable<Integer> {
                     "no such file or directory; name the results of a run or a search");
         }
         if (out == null) {
-            var printed = new TextStream(spec.commandLine().getOut());
+            var printed =
+                    WriterOutputStream.builder()
+                            .setWriter(spec.commandLine().getOut())
+                            .setCharset(StandardCharsets.UTF_8)
+                            .get();
             format.write(results, printed, this::note);
             printed.flush();
         } else {

@@ -1,12 +1,11 @@
 package io.faultline.scenario.program;
 
-import io.faultline.scenario.format.UnicodeText;
 import io.faultline.scenario.service.NativeServer;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.toolchain.TextFile;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -56,10 +55,7 @@ record ServerRequest(
 
     private static String readTextFile(String file) {
         try {
-            return UnicodeText.decode(Files.readAllBytes(Path.of(file)));
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(
-                    file + " is not valid UTF-8; save it in that encoding", e);
+            return new TextFile(file, Files.readAllBytes(Path.of(file))).text();
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     file + " cannot be read; 'init' must name a file of SQL statements", e);
