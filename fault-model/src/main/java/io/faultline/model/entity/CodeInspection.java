@@ -221,7 +221,10 @@ final class CodeInspection {
                         load(access.owner().asSymbol())
                                 .ifPresent(owner ->
                                         noteStaticField(owner, access.name().stringValue()));
-                case FieldInstruction access when access.opcode() == Opcode.GETFIELD || access.opcode() == Opcode.PUTFIELD -> noteEnumConstants(access);
+                case FieldInstruction access
+                        when access.opcode() == Opcode.GETFIELD
+                                || access.opcode() == Opcode.PUTFIELD ->
+                        noteEnumConstants(access);
                 default -> {}
             }
         }
@@ -258,7 +261,8 @@ final class CodeInspection {
         } else if (owner.isAssignableFrom(entity) && CAPABILITIES.containsKey(method)) {
             capabilities.add(CAPABILITIES.get(method));
         } else if (!owner.isAssignableFrom(entity)
- && (opcode != Opcode.INVOKEVIRTUAL || !NodeEntity.class.isAssignableFrom(owner)) && isOwn(owner)) {
+                && (opcode != Opcode.INVOKEVIRTUAL || !NodeEntity.class.isAssignableFrom(owner))
+                && isOwn(owner)) {
             include(owner);
         }
         if (library == null) {

@@ -133,13 +133,18 @@ final class SharedState {
     private IllegalArgumentException unknown(Class<?> type) {
         return refusal(
                 type.isHidden()
-                        ? "a function from %s may hold state".formatted(type.getNestHost().getName())
+                        ? "a function from %s may hold state"
+                                .formatted(type.getNestHost().getName())
                         : type.getTypeName() + " is not known to be immutable");
     }
 
     private IllegalArgumentException refusal(String reason) {
         return new IllegalArgumentException(
                 "%s: the static field %s.%s counts as mutable, because %s. All nodes and runs would share it, and it would survive a crash; make it an instance field, or final and immutable as with List.of"
-                        .formatted(place, root.getDeclaringClass().getSimpleName(), root.getName(), reason));
+                        .formatted(
+                                place,
+                                root.getDeclaringClass().getSimpleName(),
+                                root.getName(),
+                                reason));
     }
 }

@@ -66,7 +66,8 @@ public record DataFiles(
                             .formatted(encoding.orElseThrow()));
             return Optional.empty();
         }
-        return read(named, file, stated, ", or set 'encoding' to its encoding, such as windows-1252");
+        return read(
+                named, file, stated, ", or set 'encoding' to its encoding, such as windows-1252");
     }
 
     private Optional<Input> read(Place named, String file, Charset encoding, String otherRemedy) {

@@ -54,7 +54,10 @@ record CommandProject(
     }
 
     private static TextFile open(Path file) throws IOException {
-        var bytes = Files.isRegularFile(file) ? TextFile.readWithinLimit(file).orElse(new byte[0]) : new byte[0];
+        var bytes =
+                Files.isRegularFile(file)
+                        ? TextFile.readWithinLimit(file).orElse(new byte[0])
+                        : new byte[0];
         return new TextFile(file.toString(), bytes);
     }
 

@@ -134,7 +134,9 @@ class FailureLogTest {
             throw new AssertionError("accepted");
         } catch (ScenarioException e) {
             assertThat(e.getMessage())
-                    .contains("log.csv:2:2: this is not UTF-8 text; save the file as UTF-8", "or set 'encoding'");
+                    .contains(
+                            "log.csv:2:2: this is not UTF-8 text; save the file as UTF-8",
+                            "or set 'encoding'");
         }
     }
 

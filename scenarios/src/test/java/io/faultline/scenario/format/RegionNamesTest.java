@@ -64,12 +64,14 @@ class RegionNamesTest {
     }
 
     @Test
-    void aScenarioMayBeInAnyEncodingThatItsByteOrderMarkStates(@TempDir Path folder) throws IOException {
+    void aScenarioMayBeInAnyEncodingThatItsByteOrderMarkStates(@TempDir Path folder)
+            throws IOException {
         var text = SCENARIO.formatted("P0", "Zürich: 1");
         var expected = new ScenarioParser().parse(new Source("x", text), Map.of());
         for (var encoding : new String[] {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"}) {
             var file = folder.resolve("scenario.yaml");
-            Files.writeString(file, "\uFEFF" + text.replace("\n", "\r\n"), Charset.forName(encoding));
+            Files.writeString(
+                    file, "\uFEFF" + text.replace("\n", "\r\n"), Charset.forName(encoding));
             assertThat(new ScenarioParser().parse(file)).isEqualTo(expected);
         }
     }

@@ -63,7 +63,8 @@ public final class TextFile {
         try {
             text = encoding.newDecoder().decode(bytes).toString();
         } catch (CharacterCodingException _) {
-            throw new InvalidTextException(name, encoding, encoding.decode(bytes.flip()).toString());
+            throw new InvalidTextException(
+                    name, encoding, encoding.decode(bytes.flip()).toString());
         }
         // ASCII in UTF-16 without a mark is also valid UTF-8, with a NUL beside each character.
         if (text.startsWith("\0") || text.startsWith("\0", 1)) {

@@ -186,12 +186,7 @@ class SourceFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "UTF-8, false",
-        "UTF-8, true",
-        "UTF-16LE, true",
-        "UTF-16BE, true"
-    })
+    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
     void sourcesMayHaveTheEncodingsOfCommonEditors(Charset encoding, boolean hasMark)
             throws Exception {
         var mark = hasMark ? "\uFEFF" : "";
@@ -209,7 +204,10 @@ class SourceFileTest {
     @CsvSource({"Main.java", "City.java"})
     void aCompiledFileThatIsNotUtf8IsRefusedWithItsPosition(String name) throws IOException {
         write("Main.java", "interface Main { String VALUE = City.VALUE; }");
-        write("City.java", "interface City {\n String VALUE = \"Москва\"; }".getBytes(Charset.forName("windows-1251")));
+        write(
+                "City.java",
+                "interface City {\n String VALUE = \"Москва\"; }"
+                        .getBytes(Charset.forName("windows-1251")));
 
         assertThatIllegalArgumentException()
                 .isThrownBy(source(name)::compile)

@@ -16,13 +16,15 @@ class TextFileTest {
 
     @Test
     void aFileIsReadInTheStatedEncoding() {
-        assertThat(new TextFile("a", "Москва".getBytes(CYRILLIC), CYRILLIC).text()).isEqualTo("Москва");
+        assertThat(new TextFile("a", "Москва".getBytes(CYRILLIC), CYRILLIC).text())
+                .isEqualTo("Москва");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
     void aByteOrderMarkOverridesTheStatedEncodingAndIsNoPartOfTheText(Charset encoding) {
-        assertThat(new TextFile("a", "\uFEFFМосква".getBytes(encoding), CYRILLIC).text()).isEqualTo("Москва");
+        assertThat(new TextFile("a", "\uFEFFМосква".getBytes(encoding), CYRILLIC).text())
+                .isEqualTo("Москва");
         assertThat(new TextFile("a", "\uFEFF".getBytes(encoding)).text()).isEmpty();
     }
 
@@ -41,9 +43,12 @@ class TextFileTest {
         "UTF-16BE without a mark, 00610062, 1:1, UTF-8",
         "half a code unit, fffe610062, 1:2, UTF-16LE"
     })
-    void invalidBytesAreRefusedWithTheirPosition(String kind, String hex, String position, String encoding) {
+    void invalidBytesAreRefusedWithTheirPosition(
+            String kind, String hex, String position, String encoding) {
         assertThatThrownBy(new TextFile("a.csv", HexFormat.of().parseHex(hex))::text)
                 .as(kind)
-                .hasMessage("a.csv:%s: this is not %s text; save the file as UTF-8", position, encoding);
+                .hasMessage(
+                        "a.csv:%s: this is not %s text; save the file as UTF-8",
+                        position, encoding);
     }
 }
