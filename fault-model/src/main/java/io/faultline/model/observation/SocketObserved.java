@@ -63,6 +63,13 @@ public sealed interface SocketObserved extends OfPart {
     @Sentence(about = STATUS, value = "{alias} now leads to {node}")
     record AliasMoved(String alias, NodeId node) implements SocketObserved {}
 
+    @Definition(
+            "a program sends a `request` to a Kafka broker in a `version` that Faultline cannot"
+                    + " read; recorded once per connection")
+    @Sentence(about = STATUS, value = "{node} sends {peer} the unknown version {version} of {request}")
+    record RequestUnread(NodeId node, NodeId peer, String request, int version)
+            implements SocketObserved {}
+
     /// Why a connection fails.
     enum Failure {
         /// No program listens on the port.

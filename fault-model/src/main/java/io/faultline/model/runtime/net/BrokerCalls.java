@@ -7,6 +7,7 @@ import io.faultline.model.history.BrokerMessage;
 import io.faultline.model.history.DueRedeliveries.Delivery;
 import io.faultline.model.observation.CallObserved.CallAnswered;
 import io.faultline.model.observation.CallObserved.CallSent;
+import io.faultline.model.observation.SocketObserved.RequestUnread;
 import io.faultline.model.runtime.wire.BrokerReader;
 import io.faultline.model.runtime.wire.BrokerRequest;
 import io.faultline.model.runtime.wire.BrokerSigns;
@@ -18,10 +19,12 @@ import io.faultline.model.runtime.wire.StreamMessage;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Records the messages on one connection to a broker as calls.
@@ -41,6 +44,10 @@ final class BrokerCalls implements BrokerReader.Listener {
     private final Deque<Unread> unread = new ArrayDeque<>();
 
     private final Deque<UnreadAcknowledgement> unreadAcknowledgements = new ArrayDeque<>();
+
+    /// Looked up, never iterated.
+    private final Set<RequestUnread> unreadVersions = new HashSet<>();
+
     private boolean hasDelivered;
     private boolean hasSubscribed;
     private boolean wasGreeted;
@@ -192,6 +199,14 @@ final class BrokerCalls implements BrokerReader.Listener {
     @Override
     public void onUnreadDeliveries(Duration knownTimeout) {
         log.redeliveries().onUnread(broker, client, knownTimeout);
+    }
+
+    @Override
+    public void onUnreadVersion(String request, int version) {
+        var unreadVersion = new RequestUnread(client, broker, request, version);
+        if (unreadVersions.add(unreadVersion)) {
+            Kronos.observe(unreadVersion);
+        }
     }
 
     @Override

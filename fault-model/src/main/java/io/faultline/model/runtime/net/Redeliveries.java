@@ -56,7 +56,7 @@ final class Redeliveries {
         }
     }
 
-    private record Open(Delivery delivery, BrokerCalls connection) {}
+    private record Open(Delivery delivery, long deliveries, BrokerCalls connection) {}
 
     Redeliveries(Trace trace, Destinations destinations) {
         this.trace = trace;
@@ -126,7 +126,7 @@ final class Redeliveries {
             due.remove(position);
         } else if (canArrive) {
             due.remove(position);
-            unacknowledged.put(position, new Open(delivery, connection));
+            unacknowledged.put(position, new Open(delivery, message.deliveries(), connection));
         } else {
             due.putIfAbsent(position, delivery);
         }
@@ -158,7 +158,7 @@ final class Redeliveries {
         var open = unacknowledged.remove(position);
         var delivery = open == null ? due.get(position) : open.delivery;
         if (delivery != null) {
-            unstored.add(delivery, policy.ackWait());
+            unstored.add(delivery, policy.ackWaitAfter(message.deliveries()));
         }
         if (message.isRefused()) {
             if (delivery != null) {
@@ -238,7 +238,7 @@ final class Redeliveries {
             }
             long until =
                     delivery.nanos()
-                            + policyOf(consumer).ackWait().toNanos()
+                            + policyOf(consumer).ackWaitAfter(it.getValue().deliveries).toNanos()
                             + RedeliveryWindow.MARGIN_NANOS;
             if (now < until && needsAcknowledgements(consumer)) {
                 deliveries.add(new Delivery(delivery.call(), delivery.nanos(), until));

@@ -47,6 +47,9 @@ public final class BrokerReader {
         ///
         /// @param knownTimeout after which it repeats them; zero if that is unknown
         default void onUnreadDeliveries(Duration knownTimeout) {}
+
+        /// A client of Kafka has sent a request in a later version than the reader knows.
+        default void onUnreadVersion(String request, int version) {}
     }
 
     /// Each method consumes one frame, or returns false if that is incomplete. It throws an

@@ -11,7 +11,7 @@ final class JsonMembers {
 
     private JsonMembers() {}
 
-    /// By path, such as `config.ack_policy`, to be looked up. An array counts as its last element.
+    /// By path, such as `config.ack_policy`, to be looked up. The elements of an array are joined by spaces.
     static Map<String, String> of(String json) {
         var members = new HashMap<String, String>();
         var outerPrefixes = new ArrayDeque<String>();
@@ -31,7 +31,7 @@ final class JsonMembers {
                 if (isName(json, i + 1)) {
                     path = prefix + scalar;
                 } else {
-                    members.put(path, scalar.toString());
+                    members.merge(path, scalar.toString(), (earlier, next) -> earlier + " " + next);
                 }
             }
         }

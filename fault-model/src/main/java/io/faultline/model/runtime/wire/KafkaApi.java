@@ -2,7 +2,7 @@ package io.faultline.model.runtime.wire;
 
 import java.util.List;
 
-/// The requests of Kafka that matter for calls, as of its version 4.1.
+/// The requests of Kafka that matter for calls, as of its version 4.4.
 enum KafkaApi {
     PRODUCE(0, 9, 13),
     FETCH(1, 12, 18),
@@ -15,12 +15,12 @@ enum KafkaApi {
     SYNC_GROUP(14),
     API_VERSIONS(18),
     END_TXN(26, 3, 5),
-    TXN_OFFSET_COMMIT(28, 3, 5),
+    TXN_OFFSET_COMMIT(28, 3, 6),
     CONSUMER_GROUP_HEARTBEAT(68, 0, 1),
     /// The messages of share groups are not understood.
     SHARE_FETCH(78),
     SHARE_ACKNOWLEDGE(79),
-    STREAMS_GROUP_HEARTBEAT(88, 0, 0),
+    STREAMS_GROUP_HEARTBEAT(88, 0, 1),
     OTHER(-1);
 
     private static final List<KafkaApi> ALL = List.of(values());
@@ -50,5 +50,10 @@ enum KafkaApi {
 
     boolean isReadable(int version) {
         return version <= lastReadableVersion;
+    }
+
+    /// Whether its fields are read, but only in earlier versions.
+    boolean isTooNew(int version) {
+        return lastReadableVersion >= 0 && !isReadable(version);
     }
 }

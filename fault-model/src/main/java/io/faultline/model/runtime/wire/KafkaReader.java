@@ -133,6 +133,9 @@ final class KafkaReader implements BrokerReader.Protocol {
         var header = new Header(KafkaApi.of(key), frame.getShort(), frame.getInt());
         BrokerReader.take(frame, Math.max(0, frame.getShort())); // the client's id
         boolean isReadable = header.api.isReadable(header.version);
+        if (header.api.isTooNew(header.version)) {
+            listener.onUnreadVersion(header.api.name(), header.version);
+        }
         switch (header.api) {
             case PRODUCE -> {
                 if (!isReadable) {
@@ -159,6 +162,8 @@ final class KafkaReader implements BrokerReader.Protocol {
                 if (isReadable) {
                     KafkaGroups.read(header.api, header.fieldsOf(frame))
                             .forEach(listener::onGroupRequest);
+                } else {
+                    listener.onUnreadDeliveries(Duration.ZERO); // Its group's timeout is unknown.
                 }
                 sendHousekeeping(header);
             }
@@ -347,11 +352,12 @@ final class KafkaReader implements BrokerReader.Protocol {
         boolean isTransactional = header.api == KafkaApi.TXN_OFFSET_COMMIT;
         var group = isTransactional ? readTransactionalGroup(request) : readGroup(request);
         var access = isTransactional ? Access.UNCOMMITTED : Access.WRITE;
+        int firstVersionWithIds = isTransactional ? 6 : 10;
         var wait = promptWait();
         var offsets = new LinkedHashMap<Partition, Long>();
         var calls = new LinkedHashMap<String, BrokerRequest>();
         request.forEach(() -> {
-            var topic = readTopic(request, request.isSince(10));
+            var topic = readTopic(request, request.isSince(firstVersionWithIds));
             request.forEach(() -> {
                 var partition = new Partition(group, topic.key, request.int32());
                 Long offset = request.int64();
@@ -376,7 +382,7 @@ final class KafkaReader implements BrokerReader.Protocol {
                 calls,
                 response -> {
                     response.skipSince(isTransactional ? 0 : 3, Integer.BYTES); // throttle time
-                    var failed = readCommitFailures(response);
+                    var failed = readCommitFailures(response, firstVersionWithIds);
                     if (failed.isEmpty() && !isTransactional) {
                         committedOffsets.putAll(offsets);
                     }
@@ -409,10 +415,10 @@ final class KafkaReader implements BrokerReader.Protocol {
         }
     }
 
-    private Set<String> readCommitFailures(KafkaFields response) {
+    private Set<String> readCommitFailures(KafkaFields response, int firstVersionWithIds) {
         var failed = new HashSet<String>();
         response.forEach(() -> {
-            var topic = readTopic(response, response.isSince(10));
+            var topic = readTopic(response, response.isSince(firstVersionWithIds));
             response.forEach(() -> {
                 response.int32(); // partition
                 if (response.int16() != 0) {

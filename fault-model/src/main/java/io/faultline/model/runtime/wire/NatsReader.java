@@ -30,6 +30,12 @@ final class NatsReader implements BrokerReader.Protocol {
     private static final ByteBuffer JETSTREAM_ERROR =
             UTF_8.encode("{\"error\":{\"code\":").asReadOnlyBuffer();
 
+    /// How each reply of JetStream's API begins; in upper case, as [Start] compares it.
+    private static final String API_REPLY = "{\"TYPE\":\"IO.NATS.JETSTREAM.API.";
+
+    /// The `err_code` of a lookup that finds no message. That is an answer, as in a direct get.
+    private static final String NO_MESSAGE_FOUND = "10037";
+
     private final NatsSubjects subjects;
     private final Listener listener;
     private final Deque<BrokerRequest> pings = new ArrayDeque<>();
@@ -188,6 +194,11 @@ final class NatsReader implements BrokerReader.Protocol {
     }
 
     private static boolean isError(Operation reply) {
+        if (Start.of(reply.payload, API_REPLY) == Start.YES) {
+            var members = JsonMembers.of(UTF_8.decode(reply.payload.duplicate()).toString());
+            return members.containsKey("error.code")
+                    && !NO_MESSAGE_FOUND.equals(members.get("error.err_code"));
+        }
         int length = JETSTREAM_ERROR.remaining();
         return reply.headers.startsWith(STATUS_LINE + "5")
                 || reply.payload.remaining() >= length
