@@ -27,6 +27,10 @@ final class KafkaTransport implements Transport {
 
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
 
+    /// A member of a group learns of a new topic and of its partitions with two heartbeats, 5 s
+    /// apart by default, and then looks up where to begin.
+    private static final Duration JOIN_TIME = Duration.ofSeconds(15);
+
     private final DriverArguments settings;
     private final Duration timeout;
     private Producer<String, String> producer;
@@ -84,6 +88,18 @@ final class KafkaTransport implements Transport {
                     "topic %s failed: %s"
                             .formatted(topic, e.getCause() == null ? e : e.getCause()));
         }
+    }
+
+    /// By default, a new group begins at the end of a topic, and skips all earlier records.
+    @Override
+    public void awaitConsumers(DriverArguments write) throws RequestException, InterruptedException {
+        var topic = write.requiredText("topic");
+        try {
+            producer().partitionsFor(topic); // creates it
+        } catch (KafkaException e) {
+            throw new RequestException("topic %s failed: %s".formatted(topic, e));
+        }
+        Thread.sleep(JOIN_TIME);
     }
 
     private RequestException timeoutFailure(String topic) {

@@ -38,6 +38,10 @@ record ServiceOperation(
         return Boolean.parseBoolean(requestTemplate.requiredText("repeatable"));
     }
 
+    Optional<String> topic() {
+        return requestTemplate.optionalText("topic");
+    }
+
     boolean hasSelector() {
         return requestTemplate.optionalText("select").isPresent();
     }
@@ -45,8 +49,7 @@ record ServiceOperation(
     /// Whether each of its attempts is one request that adds an id. Kafka's producer retries
     /// unseen.
     boolean reportsAttempts() {
-        return List.of("write", "append").contains(name())
-                && requestTemplate.optionalText("topic").isEmpty();
+        return List.of("write", "append").contains(name()) && topic().isEmpty();
     }
 
     List<String> send(String server, Map<String, String> values)

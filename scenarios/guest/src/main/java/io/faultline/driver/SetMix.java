@@ -58,6 +58,9 @@ final class SetMix implements OperationMix {
     @Override
     public void warmUp(ClientSession session) throws RequestException, InterruptedException {
         if (warmUpWrite.isEmpty()) {
+            if (copyOperation.isPresent() || !write.topic().equals(listOperation.topic())) {
+                write.transport().awaitConsumers(write.requestTemplate());
+            }
             warmUpWrite = addUniqueId(session);
         }
         try {
