@@ -6,7 +6,7 @@ programs:
   libraries:
     - org.apache.activemq:activemq-broker:6.3.3
     - org.apache.activemq:activemq-kahadb-store:6.3.3
-    - org.slf4j:slf4j-simple:2.0.17
+    - org.slf4j:slf4j-simple:2.0.20
   broker:
     main: Broker.java
     restartAfter: 2s

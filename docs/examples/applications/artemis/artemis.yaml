@@ -3,9 +3,9 @@ name: artemis
 about: an Artemis broker replicates to a backup, and the primary is killed
 programs:
   libraries:
-    - org.apache.activemq:artemis-server:2.44.0
-    - org.apache.activemq:artemis-jakarta-client:2.44.0
-    - org.slf4j:slf4j-simple:2.0.17
+    - org.apache.artemis:artemis-server:2.58.0
+    - org.apache.artemis:artemis-jakarta-client:2.58.0
+    - org.slf4j:slf4j-simple:2.0.20
   broker1:
     main: Broker.java
     properties: { org.slf4j.simpleLogger.defaultLogLevel: warn }

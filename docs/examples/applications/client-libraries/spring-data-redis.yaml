@@ -7,7 +7,7 @@ programs:
   client:
     main: Listener.java
     libraries:
-      - org.slf4j:slf4j-simple:2.0.17
+      - org.slf4j:slf4j-simple:2.0.20
       - org.springframework.data:spring-data-redis:3.2.1
       - io.lettuce:lettuce-core:6.3.1.RELEASE
     arguments: [$cancelOnError]

@@ -4,11 +4,11 @@ about: three clients compete for Curator's LeaderLatch; after the faults, exactl
 params: { curator: 5.5.0 }
 programs:
   libraries:
-    - org.slf4j:slf4j-simple:2.0.17
+    - org.slf4j:slf4j-simple:2.0.20
     - org.apache.zookeeper:zookeeper:3.9.6
     - org.apache.curator:curator-recipes:$curator
     - io.dropwizard.metrics:metrics-core:4.2.40
-    - org.xerial.snappy:snappy-java:1.1.10.5
+    - org.xerial.snappy:snappy-java:1.1.10.13
   zk1:
     main: org.apache.zookeeper.server.quorum.QuorumPeerMain
     arguments: [zoo.cfg]

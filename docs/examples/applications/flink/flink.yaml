@@ -2,7 +2,7 @@ apiVersion: faultline/v2
 name: flink
 about: a Flink job adds numbers while its task managers are killed in turn
 programs:
-  libraries: ["org.apache.flink:flink-clients:2.1.0", "org.slf4j:slf4j-simple:1.7.36"]
+  libraries: ["org.apache.flink:flink-clients:2.3.0", "org.slf4j:slf4j-simple:2.0.20"]
   client: { main: Sum.java }
   jobmanager:
     like: client # also needs the job's classes

@@ -2,7 +2,7 @@ apiVersion: faultline/v2
 name: hazelcast
 about: three Hazelcast members store a map with one backup per entry, and are killed one at a time
 programs:
-  libraries: ["com.hazelcast:hazelcast:5.5.0"]
+  libraries: ["com.hazelcast:hazelcast:5.7.0"]
   hazelcast1:
     main: com.hazelcast.core.server.HazelcastMemberStarter
     properties: { hazelcast.phone.home.enabled: false, hazelcast.logging.type: none }

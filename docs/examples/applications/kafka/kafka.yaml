@@ -2,7 +2,7 @@ apiVersion: faultline/v2
 name: kafka
 about: three Kafka brokers in KRaft mode, a producer and a consumer; one broker at a time is killed
 programs:
-  libraries: ["org.apache.kafka:kafka_2.13:4.1.1"]
+  libraries: ["org.apache.kafka:kafka_2.13:4.4.0"]
   kafka1:
     main: kafka.Kafka
     arguments:

@@ -3,13 +3,13 @@ name: libraries
 about: seven unmodified libraries, each used by a small program
 programs:
   libraries:
-    - com.github.ben-manes.caffeine:caffeine:3.2.2
-    - com.google.guava:guava:33.7.2-jre
+    - com.github.ben-manes.caffeine:caffeine:3.3.1
+    - com.google.guava:guava:33.8.0-jre
     - io.github.resilience4j:resilience4j-all:2.4.0
-    - io.vertx:vertx-core:5.2.3
-    - org.jgroups:jgroups:5.5.7.Final
+    - io.vertx:vertx-core:5.2.5
+    - org.jgroups:jgroups:5.5.9.Final
     - org.quartz-scheduler:quartz:2.5.2
-    - org.slf4j:slf4j-nop:2.0.17
+    - org.slf4j:slf4j-nop:2.0.20
   breakers: { main: Breakers.java }
   services: { main: Services.java }
   caches: { main: Caches.java }

@@ -4,7 +4,7 @@ name: microraft
 about: three MicroRaft members replicate a list over an unreliable network; does each end with every entry?
 params: { release: "0.7" }
 programs:
-  libraries: ["org.slf4j:slf4j-simple:2.0.17", "io.microraft:microraft:$release"]
+  libraries: ["org.slf4j:slf4j-simple:2.0.20", "io.microraft:microraft:$release"]
   member:
     main: Member.java
     replicas: 3

@@ -9,7 +9,7 @@ programs:
       - org.slf4j:slf4j-simple:2.0.20
       - org.postgresql:postgresql:42.7.15
       - com.zaxxer:HikariCP:7.1.0
-      - org.apache.kafka:kafka-clients:4.1.1
+      - org.apache.kafka:kafka-clients:4.4.0
     replicas: 2
     restartAfter: 2s
     properties: { org.slf4j.simpleLogger.log.org.apache.kafka: error }

@@ -4,9 +4,10 @@ about: a Pekko cluster must run one worker at a time while nodes are isolated an
 # If no other node responds within this time, the first seed node forms a separate cluster permanently.
 params: { alone: 5s }
 programs:
-  libraries: ["org.apache.pekko:pekko-cluster-typed_2.13:1.4.0", "org.slf4j:slf4j-simple:2.0.17"]
+  libraries: ["org.apache.pekko:pekko-cluster-typed_2.13:2.1.0", "org.slf4j:slf4j-simple:2.0.20"]
   node1:
     main: Node.java
+    jvmOptions: [--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED]
     restartAfter: 5s
     properties: { config.file: application.conf, pekko.remote.artery.canonical.hostname: node1 }
     files:

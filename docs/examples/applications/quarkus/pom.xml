@@ -5,8 +5,8 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
-    <quarkus.version>3.33.2</quarkus.version>
+    <maven.compiler.release>25</maven.compiler.release>
+    <quarkus.version>4.0.2.1</quarkus.version>
   </properties>
 
   <dependencyManagement>

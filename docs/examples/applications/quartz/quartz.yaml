@@ -7,7 +7,7 @@ programs:
   timer:
     main: Timer.java
     libraries:
-      - org.slf4j:slf4j-simple:2.0.17
+      - org.slf4j:slf4j-simple:2.0.20
       - org.postgresql:postgresql:42.7.15
       - org.quartz-scheduler:quartz:$release
     restartAfter: 2s

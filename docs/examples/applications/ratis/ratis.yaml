@@ -3,11 +3,11 @@ name: ratis
 about: three Apache Ratis servers, using gRPC over Netty, lose power one at a time
 programs:
   libraries:
-    - org.apache.ratis:ratis-server:3.2.0
-    - org.apache.ratis:ratis-grpc:3.2.0
-    - org.apache.ratis:ratis-client:3.2.0
-    - org.apache.ratis:ratis-metrics-default:3.2.0
-    - org.slf4j:slf4j-simple:2.0.17
+    - org.apache.ratis:ratis-server:3.3.1
+    - org.apache.ratis:ratis-grpc:3.3.1
+    - org.apache.ratis:ratis-client:3.3.1
+    - org.apache.ratis:ratis-metrics-default:3.3.0
+    - org.slf4j:slf4j-simple:2.0.20
   ratis1:
     main: Server.java
     properties: { org.slf4j.simpleLogger.defaultLogLevel: error }

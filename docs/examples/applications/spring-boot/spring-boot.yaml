@@ -3,9 +3,9 @@ name: spring-boot
 about: a web application loses power; do all confirmed orders survive?
 programs:
   libraries:
-    - org.springframework.boot:spring-boot-starter-web:4.0.10
-    - org.springframework.boot:spring-boot-starter-jdbc:4.0.10
-    - com.h2database:h2:2.4.240
+    - org.springframework.boot:spring-boot-starter-web:4.2.1
+    - org.springframework.boot:spring-boot-starter-jdbc:4.2.1
+    - com.h2database:h2:2.6.260
   shop: { main: Shop.java, properties: { spring.datasource.url: "jdbc:h2:file:./orders" } }
   writer: { main: Client.java, arguments: [write], starts: 5s }
   reader: { main: Client.java, arguments: [look], starts: 65s }

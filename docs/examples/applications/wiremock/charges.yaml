@@ -3,7 +3,7 @@ name: charges
 about: a shop retries its calls to a payment provider; is each order charged once?
 params: { fixed: false }
 programs:
-  libraries: ["org.wiremock:wiremock-standalone:3.13.1"]
+  libraries: ["org.wiremock:wiremock-standalone:3.13.3"]
   shop:
     main: Shop.java
     files: shop

@@ -4,7 +4,7 @@ about: a ZooKeeper server joins late; whichever server leads is killed as soon a
 params: { release: 3.5.9 }
 programs:
   libraries:
-    - org.slf4j:slf4j-simple:2.0.17
+    - org.slf4j:slf4j-simple:2.0.20
     - org.apache.zookeeper:zookeeper:$release
   zk1:
     main: org.apache.zookeeper.server.quorum.QuorumPeerMain

@@ -4,7 +4,7 @@ about: three ZooKeeper servers are killed and cut off at random, and their disks
 params: { release: 3.4.10 }
 programs:
   libraries:
-    - org.slf4j:slf4j-simple:2.0.17
+    - org.slf4j:slf4j-simple:2.0.20
     - org.apache.zookeeper:zookeeper:$release
   zk1:
     main: org.apache.zookeeper.server.quorum.QuorumPeerMain

@@ -4,10 +4,10 @@ about: a single ZooKeeper server is stopped and cut off at random; does it come 
 params: { release: 3.9.1 }
 programs:
   libraries:
-    - org.slf4j:slf4j-simple:2.0.17
+    - org.slf4j:slf4j-simple:2.0.20
     - org.apache.zookeeper:zookeeper:$release
     - io.dropwizard.metrics:metrics-core:4.2.40
-    - org.xerial.snappy:snappy-java:1.1.10.5
+    - org.xerial.snappy:snappy-java:1.1.10.13
   zk:
     main: org.apache.zookeeper.server.ZooKeeperServerMain
     arguments: [2181, /data, 500]

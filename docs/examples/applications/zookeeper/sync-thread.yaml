@@ -4,10 +4,10 @@ about: a follower loses its leader while it has writes to log, and later restart
 params: { release: 3.9.2 }
 programs:
   libraries:
-    - org.slf4j:slf4j-simple:2.0.17
+    - org.slf4j:slf4j-simple:2.0.20
     - org.apache.zookeeper:zookeeper:$release
     - io.dropwizard.metrics:metrics-core:4.2.40
-    - org.xerial.snappy:snappy-java:1.1.10.5
+    - org.xerial.snappy:snappy-java:1.1.10.13
   zk1:
     main: org.apache.zookeeper.server.quorum.QuorumPeerMain
     arguments: [zoo.cfg]

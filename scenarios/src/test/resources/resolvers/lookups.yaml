@@ -5,7 +5,7 @@ programs:
   app:
     main: Lookups.java
     arguments: [$resolver]
-    libraries: ["io.vertx:vertx-core:5.2.3", "dnsjava:dnsjava:3.6.3", "org.slf4j:slf4j-nop:2.0.17"]
+    libraries: ["io.vertx:vertx-core:5.2.5", "dnsjava:dnsjava:3.6.3", "org.slf4j:slf4j-nop:2.0.20"]
   store: { service: redis }
 phases: { warmup: 0s, chaos: 50s, quiet: 10s }
 expect:

@@ -4,7 +4,7 @@ programs:
   kafka: { service: kafka, replicas: 3 }
   writer:
     main: ../../../../../docs/examples/applications/kafka/Client.java
-    libraries: ["org.apache.kafka:kafka-clients:4.1.1"]
+    libraries: ["org.apache.kafka:kafka-clients:4.4.0"]
     arguments: [write]
     starts: 0s
   reader: { like: writer, arguments: [look], starts: 35s }

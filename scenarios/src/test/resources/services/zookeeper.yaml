@@ -4,7 +4,7 @@ programs:
   zk: { service: zookeeper, replicas: 3 }
   writer:
     main: ../../../../../docs/examples/applications/zookeeper/Writer.java
-    libraries: ["org.apache.zookeeper:zookeeper:3.9.6"]
+    libraries: ["org.apache.zookeeper:zookeeper:3.10.0"]
     arguments: ["zk1:2181,zk2:2181,zk3:2181"]
     starts: 0s
   reader:

@@ -3,9 +3,9 @@ name: codecs
 params: { workers: 0 }
 programs:
   libraries:
-    - com.github.luben:zstd-jni:1.5.6-10
-    - org.xerial.snappy:snappy-java:1.1.10.7
-    - org.lz4:lz4-java:1.8.0
+    - com.github.luben:zstd-jni:1.6.0-3
+    - org.xerial.snappy:snappy-java:1.1.10.13
+    - at.yawk.lz4:lz4-java:1.14.1
   packer: { main: Packer.java, arguments: [$workers], replicas: 2 }
 phases: { warmup: 0s, chaos: 6s, quiet: 1s }
 faults: [{ at: 2s, for: 1s, kill: { nodes: [packer1] } }]

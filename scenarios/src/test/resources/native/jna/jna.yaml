@@ -1,7 +1,7 @@
 apiVersion: faultline/v2
 name: jna
 programs:
-  libraries: ["net.java.dev.jna:jna:5.17.0"]
+  libraries: ["net.java.dev.jna:jna:5.19.1"]
   caller: { main: Caller.java }
 phases: { warmup: 0s, chaos: 5s, quiet: 1s }
 faults: [{ at: 2s, for: 1s, kill: { nodes: [caller] } }]

@@ -2,7 +2,7 @@ apiVersion: faultline/v2
 name: sqlite
 params: { journal: wal, synchronous: full }
 programs:
-  libraries: ["org.xerial:sqlite-jdbc:3.53.4.0"]
+  libraries: ["org.xerial:sqlite-jdbc:3.55.0.0"]
   bank: { main: Bank.java, arguments: [$journal, $synchronous], restartAfter: 500ms }
 phases: { warmup: 0s, chaos: 12s, quiet: 1s }
 expect:

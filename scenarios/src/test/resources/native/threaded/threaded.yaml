@@ -1,6 +1,6 @@
 apiVersion: faultline/v2
 name: threaded
 programs:
-  libraries: ["org.xerial:sqlite-jdbc:3.53.4.0"]
+  libraries: ["org.xerial:sqlite-jdbc:3.55.0.0"]
   sorter: { main: Sorter.java }
 phases: { warmup: 0s, chaos: 5s }

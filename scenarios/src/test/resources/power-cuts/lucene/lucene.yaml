@@ -3,7 +3,7 @@ name: lucene
 about: the power fails during commits
 params: { cuts: 320, sync: true }
 programs:
-  libraries: ["org.apache.lucene:lucene-core:10.3.2"]
+  libraries: ["org.apache.lucene:lucene-core:10.6.1"]
   db: { main: LuceneStore.java, properties: { sync: $sync } }
 phases: { chaos: 300s, quiet: 5s }
 faults:

@@ -5,7 +5,7 @@ programs:
   db: { service: etcd, replicas: 3 }
   client:
     main: EtcdWrites.java
-    libraries: ["com.google.code.gson:gson:2.13.2"]
+    libraries: ["com.google.code.gson:gson:2.15.0"]
     arguments: [14]
 phases: { warmup: 3s, chaos: 10s, quiet: 20s }
 expect:

@@ -7,10 +7,10 @@ programs:
     main: Libraries.java
     libraries:
       - org.postgresql:postgresql:42.7.15
-      - org.liquibase:liquibase-core:4.33.0
-      - org.jobrunr:jobrunr:8.7.0
-      - com.google.code.gson:gson:2.13.2
-      - io.vertx:vertx-pg-client:5.2.3
+      - org.liquibase:liquibase-core:5.0.5
+      - org.jobrunr:jobrunr:9.1.1
+      - com.google.code.gson:gson:2.15.0
+      - io.vertx:vertx-pg-client:5.2.5
       - redis.clients:jedis:8.0.2
     properties: { liquibase.analytics.enabled: "false" }
     files:

@@ -5,7 +5,7 @@ programs:
   db: { service: mariadb, server: { init: mariadb.sql } }
   client:
     main: SqlWrites.java
-    libraries: ["org.mariadb.jdbc:mariadb-java-client:3.5.11"]
+    libraries: ["org.mariadb.jdbc:mariadb-java-client:4.0.0"]
     arguments: [14, "jdbc:mariadb://db/shop?socketTimeout=2000&connectTimeout=2000"]
 phases: { warmup: 3s, chaos: 10s, quiet: 20s }
 expect:

@@ -5,7 +5,7 @@ programs:
   db: { service: mongodb }
   client:
     main: MongoWrites.java
-    libraries: ["org.mongodb:mongodb-driver-sync:5.15.0"]
+    libraries: ["org.mongodb:mongodb-driver-sync:5.17.0"]
     arguments: [14]
 phases: { warmup: 3s, chaos: 10s, quiet: 20s }
 expect:

@@ -221,7 +221,7 @@ class ProgramsTest {
                 "programs.yaml:5:"
                         + (39 + Talker.class.getName().length() + 2)
                         + ": libraries[0]: a library must be group:artifact:version, as in"
-                        + " org.apache.zookeeper:zookeeper:3.9.6; got 'zookeeper'");
+                        + " org.apache.zookeeper:zookeeper:3.10.0; got 'zookeeper'");
     }
 
     @Test

@@ -7,7 +7,7 @@ programs:
     properties: { group.min.session.timeout.ms: 1000, group.initial.rebalance.delay.ms: 0 }
   producer:
     main: Totals.java
-    libraries: ["org.apache.kafka:kafka-streams:4.1.1"]
+    libraries: ["org.apache.kafka:kafka-streams:4.4.0"]
     arguments: [produce]
     starts: 1s
   app: { like: producer, arguments: [sum], starts: 3s }

@@ -37,11 +37,11 @@ public record Library(
                 artifact,
                 COORDINATE_PART + "(:" + COORDINATE_PART + "){1,2}",
                 "a library must be group:artifact:version, as in"
-                        + " org.apache.zookeeper:zookeeper:3.9.6");
+                        + " org.apache.zookeeper:zookeeper:3.10.0");
         requireMatch(
                 bom,
                 COORDINATE_PART + "(:" + COORDINATE_PART + "){2}",
-                "bom must be group:artifact:version, as in org.eclipse.jetty:jetty-bom:12.0.16");
+                "bom must be group:artifact:version, as in org.eclipse.jetty:jetty-bom:12.1.16");
         requireMatch(
                 exclude,
                 PART_OR_WILDCARD + ":" + PART_OR_WILDCARD,
