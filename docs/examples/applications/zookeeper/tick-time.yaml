@@ -6,10 +6,10 @@ about: the leader of three ZooKeeper servers pauses twice, and then its host die
 params: { tickTime: 2000 }
 programs:
   libraries:
-    - org.apache.zookeeper:zookeeper:3.10.0
+    - org.apache.zookeeper:zookeeper:3.9.6
     - io.dropwizard.metrics:metrics-core:4.2.40
-    - org.xerial.snappy:snappy-java:1.1.10.13
-    - org.slf4j:slf4j-simple:2.0.20
+    - org.xerial.snappy:snappy-java:1.1.10.5
+    - org.slf4j:slf4j-simple:2.0.17
   zk1:
     main: org.apache.zookeeper.server.quorum.QuorumPeerMain
     arguments: [zoo.cfg]

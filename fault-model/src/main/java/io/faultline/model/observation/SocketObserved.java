@@ -66,7 +66,9 @@ public sealed interface SocketObserved extends OfPart {
     @Definition(
             "a program sends a `request` to a Kafka broker in a `version` that Faultline cannot"
                     + " read; recorded once per connection")
-    @Sentence(about = STATUS, value = "{node} sends {peer} the unknown version {version} of {request}")
+    @Sentence(
+            about = STATUS,
+            value = "{node} sends {peer} the unknown version {version} of {request}")
     record RequestUnread(NodeId node, NodeId peer, String request, int version)
             implements SocketObserved {}
 

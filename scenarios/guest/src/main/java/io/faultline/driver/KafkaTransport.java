@@ -92,7 +92,8 @@ final class KafkaTransport implements Transport {
 
     /// By default, a new group begins at the end of a topic, and skips all earlier records.
     @Override
-    public void awaitConsumers(DriverArguments write) throws RequestException, InterruptedException {
+    public void awaitConsumers(DriverArguments write)
+            throws RequestException, InterruptedException {
         var topic = write.requiredText("topic");
         try {
             producer().partitionsFor(topic); // creates it

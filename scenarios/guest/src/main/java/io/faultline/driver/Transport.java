@@ -34,7 +34,8 @@ interface Transport {
             throws RequestException, InterruptedException;
 
     /// Lets other programs get ready to pass on the first write. Only a topic needs that.
-    default void awaitConsumers(DriverArguments write) throws RequestException, InterruptedException {}
+    default void awaitConsumers(DriverArguments write)
+            throws RequestException, InterruptedException {}
 
     /// Whether the service has said that it will store a write later.
     default boolean hasDeferredWrite() {

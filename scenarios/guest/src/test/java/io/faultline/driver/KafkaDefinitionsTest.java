@@ -39,45 +39,54 @@ class KafkaDefinitionsTest {
     private final List<Object> heard = new ArrayList<>();
 
     /// The values of fields by name. Any other field gets some value of its type.
-    private final Map<String, Object> values = new HashMap<>(Map.of(
-            "name", "orders",
-            "topic", "orders",
-            "group_id", "g",
-            "error_code", (short) 0,
-            "replica_id", -1,
-            "session_timeout_ms", (int) SESSION_TIMEOUT.toMillis()));
+    private final Map<String, Object> values =
+            new HashMap<>(
+                    Map.of(
+                            "name",
+                            "orders",
+                            "topic",
+                            "orders",
+                            "group_id",
+                            "g",
+                            "error_code",
+                            (short) 0,
+                            "replica_id",
+                            -1,
+                            "session_timeout_ms",
+                            (int) SESSION_TIMEOUT.toMillis()));
 
-    private final BrokerReader.Listener listener = new BrokerReader.Listener() {
-        @Override
-        public void onRequest(BrokerRequest request) {
-            onDelivery(request);
-        }
+    private final BrokerReader.Listener listener =
+            new BrokerReader.Listener() {
+                @Override
+                public void onRequest(BrokerRequest request) {
+                    onDelivery(request);
+                }
 
-        @Override
-        public void onReply(BrokerRequest request, boolean isError) {
-            request.call().ifPresent(_ -> heard.add(isError ? "error" : "ok"));
-        }
+                @Override
+                public void onReply(BrokerRequest request, boolean isError) {
+                    request.call().ifPresent(_ -> heard.add(isError ? "error" : "ok"));
+                }
 
-        @Override
-        public void onDelivery(BrokerRequest delivery) {
-            delivery.call().ifPresent(it -> heard.add(it.name() + " " + it.access()));
-        }
+                @Override
+                public void onDelivery(BrokerRequest delivery) {
+                    delivery.call().ifPresent(it -> heard.add(it.name() + " " + it.access()));
+                }
 
-        @Override
-        public void onGroupRequest(GroupRequest request) {
-            heard.add(request);
-        }
+                @Override
+                public void onGroupRequest(GroupRequest request) {
+                    heard.add(request);
+                }
 
-        @Override
-        public void onUnreadDeliveries(Duration knownTimeout) {
-            heard.add(knownTimeout);
-        }
+                @Override
+                public void onUnreadDeliveries(Duration knownTimeout) {
+                    heard.add(knownTimeout);
+                }
 
-        @Override
-        public void onUnreadVersion(String request, int version) {
-            heard.add("unread " + request + " " + version);
-        }
-    };
+                @Override
+                public void onUnreadVersion(String request, int version) {
+                    heard.add("unread " + request + " " + version);
+                }
+            };
 
     @ParameterizedTest
     @CsvSource({
@@ -120,7 +129,8 @@ class KafkaDefinitionsTest {
     void theRequestsOfAClassicGroupAreRead() {
         values.put("group_instance_id", null);
 
-        assertEachVersionGives(ApiKeys.JOIN_GROUP, new GroupRequest.Join("g", SESSION_TIMEOUT, false));
+        assertEachVersionGives(
+                ApiKeys.JOIN_GROUP, new GroupRequest.Join("g", SESSION_TIMEOUT, false));
         assertEachVersionGives(ApiKeys.HEARTBEAT, new GroupRequest.Heartbeat("g"));
         assertEachVersionGives(ApiKeys.LEAVE_GROUP, new GroupRequest.Leave("g"));
         assertEachVersionGives(ApiKeys.OFFSET_FETCH, new GroupRequest.FetchOffsets("g"));
@@ -130,7 +140,8 @@ class KafkaDefinitionsTest {
     void theAcquisitionLockOfAShareGroupIsRead() {
         values.put("acquisition_lock_timeout_ms", 45_000);
 
-        assertEachVersionGives(ApiKeys.SHARE_FETCH, "Kafka request 78 UNKNOWN", Duration.ofSeconds(45), "ok");
+        assertEachVersionGives(
+                ApiKeys.SHARE_FETCH, "Kafka request 78 UNKNOWN", Duration.ofSeconds(45), "ok");
     }
 
     @Test
@@ -145,11 +156,19 @@ class KafkaDefinitionsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PRODUCE", "FETCH", "METADATA", "TXN_OFFSET_COMMIT", "STREAMS_GROUP_HEARTBEAT"})
+    @EnumSource(
+            names = {
+                "PRODUCE",
+                "FETCH",
+                "METADATA",
+                "TXN_OFFSET_COMMIT",
+                "STREAMS_GROUP_HEARTBEAT"
+            })
     void aVersionThatNoClientHasYetIsReported(ApiKeys api) {
         short future = (short) (api.latestVersion() + 1);
 
-        new BrokerReader(destinations, listener).readClient(request(api, future, api.latestVersion()));
+        new BrokerReader(destinations, listener)
+                .readClient(request(api, future, api.latestVersion()));
 
         assertThat(heard).startsWith("unread " + api.name() + " " + future);
     }
@@ -162,7 +181,9 @@ class KafkaDefinitionsTest {
     private void assertEachVersionGives(ApiKeys api, Object... expected) {
         for (short version = api.oldestVersion(); version <= api.latestVersion(); version++) {
             exchange(api, version);
-            assertThat(heard.stream().distinct()).as("%s %s", api, version).containsExactly(expected);
+            assertThat(heard.stream().distinct())
+                    .as("%s %s", api, version)
+                    .containsExactly(expected);
         }
     }
 
@@ -170,9 +191,10 @@ class KafkaDefinitionsTest {
         heard.clear();
         var reader = new BrokerReader(destinations, listener);
         reader.readClient(request(api, version, version));
-        reader.readBroker(frame(
-                ResponseHeaderData.SCHEMAS[api.responseHeaderVersion(version)],
-                api.messageType.responseSchemas()[version]));
+        reader.readBroker(
+                frame(
+                        ResponseHeaderData.SCHEMAS[api.responseHeaderVersion(version)],
+                        api.messageType.responseSchemas()[version]));
         assertThat(reader.understands()).as("%s %s is understood", api, version).isTrue();
     }
 
@@ -197,7 +219,11 @@ class KafkaDefinitionsTest {
     private Struct structOf(Schema schema) {
         var struct = new Struct(schema);
         for (var field : schema.fields()) {
-            struct.set(field, values.containsKey(field.def.name) ? values.get(field.def.name) : anyValueOf(field.def.type));
+            struct.set(
+                    field,
+                    values.containsKey(field.def.name)
+                            ? values.get(field.def.name)
+                            : anyValueOf(field.def.type));
         }
         return struct;
     }
@@ -218,11 +244,13 @@ class KafkaDefinitionsTest {
     /// Only a follower sends the tag `replica_state`.
     private Map<Integer, Object> tagsOf(TaggedFields tagged) {
         var tags = new TreeMap<Integer, Object>();
-        tagged.fields().forEach((tag, field) -> {
-            if (!"replica_state".equals(field.name) || (int) values.get("replica_id") >= 0) {
-                tags.put(tag, anyValueOf(field.type));
-            }
-        });
+        tagged.fields()
+                .forEach((tag, field) -> {
+                    if (!"replica_state".equals(field.name)
+                            || (int) values.get("replica_id") >= 0) {
+                        tags.put(tag, anyValueOf(field.type));
+                    }
+                });
         return tags;
     }
 

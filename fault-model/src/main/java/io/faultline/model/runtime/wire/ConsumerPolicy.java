@@ -32,7 +32,11 @@ public record ConsumerPolicy(
                 "all".equals(policy),
                 limit > 0 ? limit : Long.MAX_VALUE,
                 info.containsKey("config.durable_name"),
-                waits == null ? ASSUMED.ackWaits : Stream.of(waits.split(" ")).map(it -> Duration.ofNanos(Long.parseLong(it))).toList());
+                waits == null
+                        ? ASSUMED.ackWaits
+                        : Stream.of(waits.split(" "))
+                                .map(it -> Duration.ofNanos(Long.parseLong(it)))
+                                .toList());
     }
 
     /// @param deliveries how often the message has been delivered, from 1

@@ -11,7 +11,8 @@ final class JsonMembers {
 
     private JsonMembers() {}
 
-    /// By path, such as `config.ack_policy`, to be looked up. The elements of an array are joined by spaces.
+    /// By path, such as `config.ack_policy`, to be looked up. The elements of an array are joined
+    /// by spaces.
     static Map<String, String> of(String json) {
         var members = new HashMap<String, String>();
         var outerPrefixes = new ArrayDeque<String>();

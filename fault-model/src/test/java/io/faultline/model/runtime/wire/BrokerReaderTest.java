@@ -83,7 +83,9 @@ class BrokerReaderTest {
         replay("nats.txt", 7);
 
         assertThat(destinations.policyOf(new StreamMessage.Consumer("ORDERS", "w")))
-                .contains(new ConsumerPolicy(false, Long.MAX_VALUE, true, List.of(Duration.ofSeconds(30))));
+                .contains(
+                        new ConsumerPolicy(
+                                false, Long.MAX_VALUE, true, List.of(Duration.ofSeconds(30))));
         assertThat(
                         ConsumerPolicy.of(
                                 JsonMembers.of(
@@ -210,7 +212,8 @@ class BrokerReaderTest {
         assertThat(unanswered).isEmpty();
     }
 
-    /// Written by the message classes of that client. From version 8 on, each request for offsets names two groups.
+    /// Written by the message classes of that client. From version 8 on, each request for offsets
+    /// names two groups.
     @Test
     void allVersionsOfKafkasGroupRequestsAreRead() {
         replay("kafka-groups.txt", 100_000);
@@ -255,26 +258,33 @@ class BrokerReaderTest {
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 30", "9, 30"})
     void aBackoffReplacesTheWaitForAnAcknowledgement(int deliveries, int seconds) {
-        var policy = ConsumerPolicy.of(JsonMembers.of("""
-            {"config": {"ack_wait": 1000000000, "backoff": [1000000000, 30000000000]}}
-            """));
+        var policy =
+                ConsumerPolicy.of(
+                        JsonMembers.of(
+                                """
+                                {"config": {"ack_wait": 1000000000, "backoff": [1000000000, 30000000000]}}
+                                """));
 
         assertThat(policy.ackWaitAfter(deliveries)).hasSeconds(seconds);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        PURGE      | "error":{"code":503,"err_code":10008} | error: delete from S
-        PURGE      | "error":{"code":404,"err_code":10059} | error: delete from S
-        PURGE      | "success":true,"purged":1             | ok: delete from S
-        MSG.DELETE | "error":{"code":500,"err_code":10057} | error: delete from S
-        MSG.GET    | "error":{"code":404,"err_code":10037} | ok: get S
-        """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    PURGE      | "error":{"code":503,"err_code":10008} | error: delete from S
+                    PURGE      | "error":{"code":404,"err_code":10059} | error: delete from S
+                    PURGE      | "success":true,"purged":1             | ok: delete from S
+                    MSG.DELETE | "error":{"code":500,"err_code":10057} | error: delete from S
+                    MSG.GET    | "error":{"code":404,"err_code":10037} | ok: get S
+                    """)
     void aRefusalOfJetStreamsApiIsAnError(String request, String members, String call) {
         var reply = "{\"type\":\"io.nats.jetstream.api.v1.any_response\"," + members + "}";
 
         send("CONNECT {}\r\nSUB inbox 1\r\nPUB $JS.API.STREAM." + request + ".S inbox 0\r\n\r\n");
-        reader.readBroker(("MSG inbox 1 " + reply.length() + "\r\n" + reply + "\r\n").getBytes(ISO_8859_1));
+        reader.readBroker(
+                ("MSG inbox 1 " + reply.length() + "\r\n" + reply + "\r\n").getBytes(ISO_8859_1));
 
         assertThat(calls).endsWith(call);
     }
