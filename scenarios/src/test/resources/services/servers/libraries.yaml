@@ -10,7 +10,7 @@ programs:
       - org.liquibase:liquibase-core:5.0.5
       - org.jobrunr:jobrunr:9.1.1
       - com.google.code.gson:gson:2.15.0
-      - io.vertx:vertx-pg-client:5.2.5
+      - io.vertx:vertx-pg-client:5.2.3
       - redis.clients:jedis:8.0.2
     properties: { liquibase.analytics.enabled: "false" }
     files:
