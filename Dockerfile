@@ -14,8 +14,9 @@ RUN mkdir /faultline && tar xzf scenarios/distribution/target/faultline-*-linux-
 
 FROM debian:13-slim
 # Maven resolves the libraries of programs. The servers are those of `service: postgres` and `service: redis`.
+# Git tells which files are ignored, and so stay out of the results.
 # The Docker client reads the images of the machine, if scenarios/distribution/faultline-docker mounts its socket.
-RUN apt-get update && apt-get install --yes --no-install-recommends docker-cli maven postgresql valkey-server && rm -rf /var/lib/apt/lists/*
+RUN apt-get update && apt-get install --yes --no-install-recommends docker-cli git maven postgresql valkey-server && rm -rf /var/lib/apt/lists/*
 COPY --from=build /faultline /opt/faultline
 RUN ln -s /opt/faultline/faultline /usr/local/bin/faultline
 WORKDIR /work

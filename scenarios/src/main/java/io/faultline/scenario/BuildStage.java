@@ -3,7 +3,9 @@ package io.faultline.scenario;
 import io.faultline.model.RecordCopier;
 import io.faultline.scenario.client.ClientServers;
 import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.client.DeclaredClient;
 import io.faultline.scenario.client.DriverClassPath;
+import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
@@ -71,6 +73,7 @@ final class BuildStage {
                                 .ifPresent(it ->
                                         problems.add(
                                                 locations.nearestPosition(settingPath(code)), it)));
+        scenario.clients().map(Clients::byName).orElse(Map.of()).forEach(this::checkPrivateHeaders);
         buildProjects(given, progress);
         failWithAllThatIsMissing(given, scenario);
         var completed = given.withDefaultMainClasses();
@@ -170,6 +173,12 @@ final class BuildStage {
                                 e.getMessage());
                     }
                 });
+    }
+
+    private void checkPrivateHeaders(String name, DeclaredClient client) {
+        var texts = client.allHeaders().flatMap(it -> it.values().stream()).map(Literal::text);
+        PrivateValues.describeMissing(texts)
+                .ifPresent(it -> problems.add(locations.nearestPosition("clients." + name), it));
     }
 
     private void checkMainClass(String name, ProgramSettings program) {

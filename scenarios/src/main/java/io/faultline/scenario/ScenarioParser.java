@@ -4,6 +4,7 @@ import io.faultline.scenario.check.ScenarioChecks;
 import io.faultline.scenario.client.ClientDefaults;
 import io.faultline.scenario.client.ProgramClients;
 import io.faultline.scenario.compose.ComposePrograms;
+import io.faultline.scenario.compose.PrivateSources;
 import io.faultline.scenario.entity.EntityDefaults;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.DataFiles;
@@ -13,7 +14,6 @@ import io.faultline.scenario.format.Parameters;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.SettingLocations;
-import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.format.Yaml.Sequence;
@@ -175,8 +175,9 @@ public final class ScenarioParser {
                 new ComposePrograms(inputs, System.getenv())
                         .expandCompose(scenario)
                         .orElseThrow(() -> ScenarioException.invalid(inputs.problems()));
+        var resolved = new PrivateSources(inputs, System.getenv(), composed).resolve();
         return ClientDefaults.applyDefaults(
-                new ProgramPaths(inputs).preprocess(new EntityDefaults(inputs).apply(composed)));
+                new ProgramPaths(inputs).preprocess(new EntityDefaults(inputs).apply(resolved)));
     }
 
     /// The scenario with the round trips that are in a file, if it names one. Of the regions in the

@@ -1,5 +1,6 @@
 package io.faultline.scenario;
 
+import io.faultline.scenario.compose.PrivateSources;
 import io.faultline.scenario.entity.EntityDefaults;
 import io.faultline.scenario.entity.SourceReference;
 import io.faultline.scenario.format.Parameters;
@@ -52,6 +53,28 @@ public final class ScenarioPathRewriter {
         return paths;
     }
 
+    /// The env files to which the references of a scenario lead.
+    public static List<String> envFiles(String scenario) {
+        var paths = new ArrayList<String>();
+        rewriteEnvFiles(
+                scenario,
+                path -> {
+                    paths.add(path);
+                    return path;
+                });
+        return paths;
+    }
+
+    private static String rewriteEnvFiles(String scenario, UnaryOperator<String> places) {
+        UnaryOperator<Mapping> change =
+                tree ->
+                        PrivateSources.rewriteEnvFiles(
+                                tree, it -> places.apply(it.replace("$$", "$")).replace("$", "$$"));
+        return scenario.contains("private:")
+                ? rewriteSection(rewriteSection(scenario, PROGRAMS_KEY, change), "clients", change)
+                : scenario;
+    }
+
     /// Rewrites the `class` of each entity.
     public static String rewriteEntityClasses(String scenario, UnaryOperator<String> change) {
         return rewriteSection(
@@ -71,10 +94,11 @@ public final class ScenarioPathRewriter {
                 });
     }
 
-    /// The Compose files of a resolved scenario are no inputs of its programs, but move with them.
+    /// Env files, and the Compose files of a resolved scenario, are no inputs of its programs, but
+    /// move with them.
     private static String rewriteAllPaths(String scenario, UnaryOperator<String> places) {
         return rewriteSection(
-                rewritePaths(scenario, places),
+                rewriteEnvFiles(rewritePaths(scenario, places), places),
                 "compose",
                 compose ->
                         compose.get("resolved").isPresent()

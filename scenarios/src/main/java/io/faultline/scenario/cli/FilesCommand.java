@@ -13,6 +13,8 @@ import io.faultline.scenario.execution.Inspection;
 import io.faultline.scenario.execution.RunExtension;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.log.HostLogs;
+import io.faultline.scenario.program.PrivateFiles;
+import io.faultline.scenario.search.GuidedScenarios;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -143,6 +145,7 @@ final class FilesCommand implements Callable<Integer> {
                 at == null
                         ? FileCopy.aroundCrash(host, crash, part)
                         : FileCopy.atTime(host, SimTime.of(at), part);
+        var privateFiles = GuidedScenarios.privateFiles(meant.scenario());
         Run run;
         try (var watch =
                 new Watch(meant.scenario().phases().end(), err, progress.progressStyle())) {
@@ -167,6 +170,9 @@ final class FilesCommand implements Callable<Integer> {
             throw new UsageException(
                     "the run ended at %s, before it reached --at %s"
                             .formatted(run.result().outcome().clock(), SimTime.of(at)));
+        }
+        for (var file : PrivateFiles.deleteCopies(part, privateFiles)) {
+            out.println("left out, because it is private: " + part.relativize(file));
         }
         for (var entry : listDirectory(part)) {
             Files.move(entry, to.resolve(entry.getFileName()));

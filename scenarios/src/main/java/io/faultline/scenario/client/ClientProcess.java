@@ -13,6 +13,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.effect.EffectSettings;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.workload.Arrivals;
+import io.faultline.scenario.program.PrivateValues;
 import io.faultline.scenario.service.ContainerServer.Account;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.toolchain.BundledClasses;
@@ -194,7 +195,10 @@ public final class ClientProcess {
                     addArguments("http.ok", http.ok());
                     addArguments("http.refused", http.refused());
                     http.headers()
-                            .forEach((name, value) -> addArguments("http.headers." + name, value));
+                            .forEach((name, value) ->
+                                    addArguments(
+                                            "http.headers." + name,
+                                            PrivateValues.reveal(value.text())));
                 });
         client.kafka()
                 .ifPresent(kafka -> {
@@ -300,7 +304,9 @@ public final class ClientProcess {
                                 value));
         request.key().ifPresent(key -> addArguments(name + ".key", key));
         request.headers()
-                .forEach((header, value) -> addArguments(name + ".headers." + header, value));
+                .forEach((header, value) ->
+                        addArguments(
+                                name + ".headers." + header, PrivateValues.reveal(value.text())));
         request.json().ifPresent(json -> addArguments(name + ".json", json.text()));
         request.body().ifPresent(body -> addArguments(name + ".body", body));
         request.ok().ifPresent(path -> addArguments(name + ".ok", path));

@@ -225,12 +225,17 @@ public record DeclaredClient(
 
     /// Whether a request names another host than the one that it is sent to.
     boolean setsHostHeader() {
-        return Stream.concat(
-                        http.map(HttpService::headers).stream(),
-                        Stream.concat(setup.stream(), requestsByOperation().values().stream())
-                                .map(RequestTemplate::headers))
+        return allHeaders()
                 .flatMap(it -> it.keySet().stream())
                 .anyMatch(RequestTemplate.HOST_HEADER::equalsIgnoreCase);
+    }
+
+    /// The headers of its service, and those of each request.
+    public Stream<Map<String, Literal>> allHeaders() {
+        return Stream.concat(
+                http.map(HttpService::headers).stream(),
+                Stream.concat(setup.stream(), requestsByOperation().values().stream())
+                        .map(RequestTemplate::headers));
     }
 
     /// The longest timeout of its attempts.

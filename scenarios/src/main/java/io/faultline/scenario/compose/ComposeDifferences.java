@@ -260,8 +260,7 @@ final class ComposeDifferences {
         if (!project.variablesFromProcess().isEmpty()) {
             reportNote(
                     Place.whole(project.files().getFirst().toString()),
-                    "uses these variables of your environment, whose values are stored with the"
-                            + " results: "
+                    "uses these variables of your environment: "
                             + String.join(", ", project.variablesFromProcess()));
         }
     }

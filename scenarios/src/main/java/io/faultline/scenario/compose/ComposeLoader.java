@@ -8,6 +8,7 @@ import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.program.PrivateFiles;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,6 +86,15 @@ final class ComposeLoader {
                 .map(it ->
                         new EnvFile(file.toString(), it, variables, problems).read(earlier, isRaw))
                 .orElse(Trees.emptyMapping(named));
+    }
+
+    /// The Compose files that have been read and are private, such as an override that git ignores.
+    List<String> privateDocuments() {
+        return documentCache.keySet().stream()
+                .filter(PrivateFiles::isPrivate)
+                .map(Path::toString)
+                .sorted()
+                .toList();
     }
 
     /// Those that have been read.

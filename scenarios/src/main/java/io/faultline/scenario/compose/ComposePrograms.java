@@ -14,7 +14,6 @@ import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.program.ClassPath;
-import io.faultline.scenario.program.PrivateValues;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -26,8 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Adds one program for each Compose service to a scenario's YAML tree, and marks its `compose` key
-/// as resolved. A stored scenario needs the Compose files only for [PrivateValues] that the cache
-/// lacks.
+/// as resolved. A stored scenario needs the Compose files only for [PrivateSources].
 ///
 /// @param dataFiles locates the scenario file, and collects problems and notes
 /// @param environment the variables of the process
@@ -100,8 +98,7 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
                                 : it);
     }
 
-    /// Makes the paths of a stored scenario absolute, and gets its private values from the project
-    /// if the cache lacks them.
+    /// Makes the paths of a stored scenario absolute.
     private Mapping restore(Mapping scenario, ComposeSettings stored, Place place) {
         var directory = dataFiles.baseDirectory(place).orElse(Path.of(""));
         var settings =
@@ -111,39 +108,7 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
                         stored.files().stream()
                                 .map(it -> ClassPath.toAbsolute(it, directory))
                                 .toList());
-        var current = new HashMap<String, String>();
-        var restored =
-                Trees.updateValue(
-                        scenario,
-                        PROGRAMS_KEY,
-                        programs ->
-                                Trees.mapScalars(
-                                        programs,
-                                        it -> {
-                                            if (!PrivateValues.isMissing(it.text())) {
-                                                return it;
-                                            }
-                                            if (current.isEmpty()) {
-                                                current.putAll(
-                                                        PrivateSettings.reread(
-                                                                        settings, environment)
-                                                                .store());
-                                            }
-                                            return new Scalar(
-                                                    it.place(),
-                                                    current.getOrDefault(
-                                                            PrivateValues.nameOf(it.text()),
-                                                            it.text()),
-                                                    it.type());
-                                        }));
-        if (!restored.equals(scenario)) {
-            dataFiles
-                    .noteListener()
-                    .accept(
-                            "the project's env files have other values than those of the stored"
-                                    + " run; the current ones are used");
-        }
-        return restored.with(COMPOSE_KEY, Unbinder.tree(settings));
+        return scenario.with(COMPOSE_KEY, Unbinder.tree(settings));
     }
 
     /// The project that a `compose` key selects; empty if the key is invalid.
@@ -199,7 +164,8 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
             Mapping scenario, ComposeProject project, Yaml given, Mapping written) {
         var all = new LinkedHashMap<String, ProgramTree>();
         var others = written;
-        for (var service : new PrivateSettings(project).concealedServices()) {
+        for (var service :
+                project.services().stream().map(new PrivateSettings(project)::conceal).toList()) {
             var entry =
                     others.entry(service.name())
                             .or(() -> written.entry(programName(service.name())));

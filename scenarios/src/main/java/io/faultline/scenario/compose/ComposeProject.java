@@ -19,7 +19,8 @@ import java.util.Set;
 /// @param variablesFromProcess the variables whose values came from the process's environment
 /// @param unsetVariables the variables that the services use without a value; they read as empty
 /// @param envFiles the absolute paths of `.env` and of each `env_file`
-/// @param privatePlaces the values that come from those files, wholly or in part; never iterated
+/// @param privatePlaces the values that come wholly or in part from those files, from the
+///   environment or from a private Compose file; never iterated
 public record ComposeProject(
         String name,
         Path directory,

@@ -108,6 +108,10 @@ public final class ComposeReader {
         var reader = new ServiceReader(name, directory, tree, running, excluded, values);
         var services = running.entries().stream().map(reader::read).toList();
         var used = Trees.sourcePositions(running).collect(Collectors.toSet());
+        var privateFiles = loader.privateDocuments();
+        Trees.sourcePositions(running)
+                .filter(it -> privateFiles.contains(it.file()))
+                .forEach(variables::markPrivate);
         return new ComposeProject(
                 name,
                 directory,

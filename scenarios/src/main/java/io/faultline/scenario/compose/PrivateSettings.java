@@ -5,43 +5,99 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.program.PrivateValues;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Replaces the variables, commands and health checks that depend on a project's env files by
-/// references to [PrivateValues].
+/// The settings of a Compose project's services that can be [PrivateValues]: variables, commands
+/// and health checks. One is private if it depends on the environment, an env file or a private
+/// file.
 public record PrivateSettings(ComposeProject project) {
 
-    /// The services with references.
-    List<ComposeService> concealedServices() {
-        var references = store();
-        return project.services().stream()
-                .map(it -> replace(it, (name, _) -> references.get(name)))
-                .toList();
+    private static final String AUTHORIZATION = ".admin-authorization";
+
+    /// Replaces one value of a service.
+    private interface Replacement {
+        /// @param path the setting of the service that it belongs to
+        String apply(String name, String value, String... path);
     }
 
-    /// Stores the values, and returns their references by name.
-    Map<String, String> store() {
+    /// A service with references in place of its private values.
+    public ComposeService conceal(ComposeService service) {
+        return replace(
+                service,
+                (name, value, path) -> isPrivate(service, path) ? referenceTo(name) : value);
+    }
+
+    private static String referenceTo(String name) {
+        return PrivateValues.Reference.toCurrent(name, Optional.empty()).toString();
+    }
+
+    /// All values, by the names that references give them.
+    Map<String, String> values() {
+        return values(project.services());
+    }
+
+    Map<String, String> privateValues() {
+        var values = values();
+        var concealed = values(project.services().stream().map(this::conceal).toList());
+        values.entrySet().removeIf(it -> it.getValue().equals(concealed.get(it.getKey())));
+        return values;
+    }
+
+    private static Map<String, String> values(List<ComposeService> services) {
         var values = new TreeMap<String, String>();
-        project.services()
-                .forEach(it ->
-                        replace(it, (name, value) -> values.computeIfAbsent(name, _ -> value)));
-        return PrivateValues.store(values);
+        for (var service : services) {
+            replace(service, (name, value, _) -> values.computeIfAbsent(name, _ -> value));
+            basicAuthorization(service)
+                    .ifPresent(it -> values.put(service.name() + AUTHORIZATION, it));
+        }
+        return values;
     }
 
-    /// @param replacement takes the name and the text of each private value
-    private ComposeService replace(ComposeService service, BinaryOperator<String> replacement) {
+    /// The value of `Authorization` for the administrator of a service, or a reference to it.
+    public Optional<String> concealedAuthorization(ComposeService service) {
+        var name = service.name() + AUTHORIZATION;
+        return basicAuthorization(service)
+                .map(it -> privateValues().containsKey(name) ? referenceTo(name) : it);
+    }
+
+    /// Many images create their first account from variables such as `ADMIN_USERNAME`.
+    public static Optional<String> basicAuthorization(ComposeService service) {
+        var variables = service.environment();
+        return variables.keySet().stream()
+                .filter(it -> it.endsWith("ADMIN_PASSWORD"))
+                .sorted()
+                .flatMap(password ->
+                        Stream.of("USERNAME", "USER", "EMAIL")
+                                .map(it -> variables.get(password.replace("PASSWORD", it)))
+                                .filter(Objects::nonNull)
+                                .map(user -> user + ":" + variables.get(password)))
+                .findFirst()
+                .map(it ->
+                        "Basic "
+                                + Base64.getEncoder()
+                                        .encodeToString(it.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static ComposeService replace(ComposeService service, Replacement replacement) {
         var environment = new LinkedHashMap<>(service.environment());
         environment.replaceAll((name, value) ->
-                !value.isEmpty() && isPrivate(service, "environment", name)
-                        ? replacement.apply(service.name() + ".environment." + name, value)
-                        : value);
+                value.isEmpty()
+                        ? value
+                        : replacement.apply(
+                                service.name() + ".environment." + name,
+                                value,
+                                "environment",
+                                name));
         return RecordCopier.in(
                 service,
                 "environment",
@@ -67,20 +123,21 @@ public record PrivateSettings(ComposeProject project) {
     }
 
     /// @param first the index of the first word that is no keyword
-    private List<String> replaceWords(
+    private static List<String> replaceWords(
             ComposeService service,
             List<String> words,
             int first,
-            BinaryOperator<String> replacement,
+            Replacement replacement,
             String... path) {
         return IntStream.range(0, words.size())
                 .mapToObj(i ->
-                        i >= first && isPrivate(service, path)
+                        i >= first
                                 ? replacement.apply(
                                         "%s.%s.%s"
                                                 .formatted(
                                                         service.name(), String.join(".", path), i),
-                                        words.get(i))
+                                        words.get(i),
+                                        path)
                                 : words.get(i))
                 .toList();
     }
@@ -110,7 +167,7 @@ public record PrivateSettings(ComposeProject project) {
                         new Problems()));
     }
 
-    /// The env files and the files of `secrets`, which results must not have copies of.
+    /// The env files and the files of `secrets`, whatever their names are.
     public List<Path> files() {
         return Stream.concat(
                         project.envFiles().stream(),

@@ -64,13 +64,13 @@ final class Variables {
         return Optional.ofNullable(fromFiles.get(name));
     }
 
-    /// As [#get(String)], for the value at a place, which becomes private if the variable is from a
-    /// file.
+    /// As [#get(String)], for the value at a place, which becomes private if the variable is set.
     Optional<String> get(String name, Place place) {
-        if (fromFiles.containsKey(name) && !name.equals(ComposeReader.PROJECT_NAME_VARIABLE)) {
+        var value = get(name);
+        if (value.isPresent() && !name.equals(ComposeReader.PROJECT_NAME_VARIABLE)) {
             markPrivate(place);
         }
-        return get(name);
+        return value;
     }
 
     void markPrivate(Place place) {

@@ -1,5 +1,7 @@
 package io.faultline.scenario.init;
 
+import io.faultline.scenario.program.PrivateFiles;
+
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -20,6 +22,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,7 +45,24 @@ final class ApplicationConfig {
     private final SortedMap<String, Property> properties = new TreeMap<>();
 
     /// @param name as it is written
-    private record Property(String name, String value) {}
+    /// @param file empty for an environment variable
+    private record Property(String name, String value, Optional<Path> file) {
+
+        /// A build may have filled a file that git tracks with values from the environment.
+        boolean isPrivate(Collection<String> privateVariables) {
+            if (file.isEmpty()) {
+                return privateVariables.contains(name);
+            }
+            return PrivateFiles.isPrivate(file.get())
+                    && PrivateFiles.sourceOf(file.get())
+                            .filter(it ->
+                                    !PrivateFiles.isPrivate(it)
+                                            && TestFinder.readIfPossible(it)
+                                                    .replace("\\", "")
+                                                    .contains(value))
+                            .isEmpty();
+        }
+    }
 
     /// @param profileExpression the expression that selects it, such as `dev | !prod`; empty if it
     ///   always applies
@@ -91,8 +111,8 @@ final class ApplicationConfig {
         documents.stream()
                 .filter(it -> it.profileExpression.isPresent() && it.appliesTo(active))
                 .forEach(it -> properties.putAll(it.properties));
-        environment.forEach(
-                (name, value) -> properties.put(normaliseKey(name), new Property(name, value)));
+        environment.forEach((name, value) ->
+                properties.put(normaliseKey(name), new Property(name, value, Optional.empty())));
     }
 
     /// Reads the files of Spring Boot, Micronaut, Quarkus and MicroProfile.
@@ -145,7 +165,14 @@ final class ApplicationConfig {
         try (var in = Files.newInputStream(file)) {
             for (var tree : parseDocumentTrees(file, in)) {
                 var flat = new TreeMap<String, Property>();
-                flatten("", tree, flat, 0);
+                flatten(
+                        "",
+                        tree,
+                        (name, value) ->
+                                flat.put(
+                                        normaliseKey(name),
+                                        new Property(name, value, Optional.of(file))),
+                        0);
                 var selector =
                         Stream.of("spring.config.activate.on-profile", "spring.profiles")
                                 .flatMap(it -> Stream.ofNullable(flat.remove(normaliseKey(it))))
@@ -155,7 +182,9 @@ final class ApplicationConfig {
                         .filter(it -> it.name.startsWith(QUARKUS_PROD_PREFIX))
                         .map(it ->
                                 new Property(
-                                        it.name.substring(QUARKUS_PROD_PREFIX.length()), it.value))
+                                        it.name.substring(QUARKUS_PROD_PREFIX.length()),
+                                        it.value,
+                                        it.file))
                         .forEach(it -> flat.put(normaliseKey(it.name), it));
                 flat.keySet().removeIf(it -> it.startsWith("%"));
                 documents.add(
@@ -186,7 +215,8 @@ final class ApplicationConfig {
         return List.of(document);
     }
 
-    private static void flatten(String name, Object value, Map<String, Property> into, int depth) {
+    private static void flatten(
+            String name, Object value, BiConsumer<String, String> into, int depth) {
         if (value instanceof Map<?, ?> map && depth < MAX_NESTING_DEPTH) {
             map.forEach((key, below) ->
                     flatten(name.isEmpty() ? "" + key : name + "." + key, below, into, depth + 1));
@@ -195,13 +225,9 @@ final class ApplicationConfig {
                 flatten(name + "[" + i + "]", list.get(i), into, depth + 1);
             }
         } else if (value instanceof Collection<?> list) {
-            into.put(
-                    normaliseKey(name),
-                    new Property(
-                            name,
-                            list.stream().map(String::valueOf).collect(Collectors.joining(","))));
+            into.accept(name, list.stream().map(String::valueOf).collect(Collectors.joining(",")));
         } else if (value != null) {
-            into.put(normaliseKey(name), new Property(name, value.toString().strip()));
+            into.accept(name, value.toString().strip());
         }
     }
 
@@ -260,6 +286,23 @@ final class ApplicationConfig {
         return unresolvedValue(name)
                 .map(value -> PropertyPlaceholders.resolve(value, this::unresolvedValue, missing))
                 .filter(_ -> missing.isEmpty());
+    }
+
+    /// Whether a value comes from a private file, wholly or through a placeholder.
+    ///
+    /// @param privateVariables the environment variables that come from one
+    boolean isPrivate(String name, Collection<String> privateVariables) {
+        var used = new ArrayList<>(List.of(name));
+        PropertyPlaceholders.resolve(
+                unresolvedValue(name).orElse(""),
+                it -> {
+                    used.add(it);
+                    return unresolvedValue(it);
+                },
+                new ArrayList<>());
+        return used.stream()
+                .flatMap(it -> Stream.ofNullable(properties.get(normaliseKey(it))))
+                .anyMatch(it -> it.isPrivate(privateVariables));
     }
 
     /// A value in which the missing variables are empty.

@@ -3,6 +3,7 @@ package io.faultline.scenario.init;
 import io.faultline.driver.ProbeFinding;
 import io.faultline.model.runtime.net.UnreachedAddress;
 import io.faultline.scenario.compose.EnvFile;
+import io.faultline.scenario.program.PrivateValues;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,8 +105,8 @@ public final class CommandStack implements Stack {
                                 "" + localPort, it.host() + ":" + published.port()));
     }
 
-    /// A program reads its own `.env`, whose values so stay out of the scenario. It cannot see one
-    /// in the repository above it, and does not read an example.
+    /// A program reads its own `.env`. It cannot see one in the repository above it, and does not
+    /// read an example, so the scenario refers to their variables.
     private void readEnvFileVariables() throws IOException {
         var own = projectDirectory.resolve(".env");
         var above =
@@ -124,10 +125,13 @@ public final class CommandStack implements Stack {
                     EnvFile.parseVariables(CommandProject.readTextOrEmpty(file.get())));
             configuredVariables.values().removeIf(String::isEmpty);
             if (!file.get().equals(own)) {
-                environment.putAll(configuredVariables);
-                notes.add(
-                        "environment has the values of %s; remove any secrets before you commit the scenario"
-                                .formatted(scenarioDirectory.relativize(file.get())));
+                var path = Optional.of(scenarioDirectory.relativize(file.get()).toString());
+                configuredVariables
+                        .keySet()
+                        .forEach(it ->
+                                environment.put(
+                                        it,
+                                        PrivateValues.Reference.toCurrent(it, path).toString()));
             }
         }
     }

@@ -3,6 +3,8 @@ package io.faultline.scenario.init;
 import io.faultline.scenario.compose.ComposeProject;
 import io.faultline.scenario.compose.ComposeReader;
 import io.faultline.scenario.compose.ComposeService;
+import io.faultline.scenario.compose.PrivateSettings;
+import io.faultline.scenario.program.PrivateValues;
 import io.faultline.scenario.service.ServiceKind;
 
 import java.nio.file.Files;
@@ -46,6 +48,7 @@ record ComposeFile(List<Service> services) {
 
     /// @param image without its registry, owner and tag
     /// @param buildContext the directory from which its image is built
+    /// @param privateVariables those of `environment` that come from a private file
     /// @param initScripts the SQL files that are mounted for the first start of a database
     record Service(
             Path file,
@@ -53,6 +56,7 @@ record ComposeFile(List<Service> services) {
             String image,
             Optional<Path> buildContext,
             Map<String, String> environment,
+            List<String> privateVariables,
             List<Path> initScripts) {
 
         Optional<ServiceKind> serviceKind() {
@@ -99,6 +103,11 @@ record ComposeFile(List<Service> services) {
                 project.unsetVariables().stream().map(ComposeProject.UnsetVariable::place).toList();
         var environment = new LinkedHashMap<>(service.environment());
         environment.keySet().removeIf(it -> unset.contains(service.place("environment", it)));
+        var concealed = new PrivateSettings(project).conceal(service).environment();
+        var privateVariables =
+                environment.keySet().stream()
+                        .filter(it -> PrivateValues.isReference(concealed.get(it)))
+                        .toList();
         var image = service.image();
         var scripts =
                 service.mounts().stream()
@@ -122,6 +131,7 @@ record ComposeFile(List<Service> services) {
                         .filter(it -> !it.contains("://"))
                         .map(Path::of),
                 environment,
+                privateVariables,
                 scripts.toList());
     }
 }

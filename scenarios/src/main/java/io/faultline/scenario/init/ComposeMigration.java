@@ -16,7 +16,9 @@ record ComposeMigration(ComposeService service, List<String> command) {
 
     /// Empty unless the service runs Django's development server, or is built with Alembic's
     /// configuration.
-    static Optional<ComposeMigration> of(ComposeService service) {
+    ///
+    /// @param concealed the service with references in place of its private values
+    static Optional<ComposeMigration> of(ComposeService service, ComposeService concealed) {
         var command = service.command().orElse(List.of());
         int end = command.indexOf("runserver");
         if (end > 0 && command.get(end - 1).endsWith("manage.py")) {
@@ -24,7 +26,7 @@ record ComposeMigration(ComposeService service, List<String> command) {
                     new ComposeMigration(
                             service,
                             Stream.concat(
-                                            command.stream().limit(end),
+                                            concealed.command().orElseThrow().stream().limit(end),
                                             Stream.of("migrate", "--noinput"))
                                     .toList()));
         }

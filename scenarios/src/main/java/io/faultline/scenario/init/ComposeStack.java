@@ -8,10 +8,12 @@ import io.faultline.scenario.compose.ComposeProject;
 import io.faultline.scenario.compose.ComposeReader;
 import io.faultline.scenario.compose.ComposeSelection;
 import io.faultline.scenario.compose.ComposeService;
+import io.faultline.scenario.compose.PrivateSettings;
 import io.faultline.scenario.compose.UnsupportedKey;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.program.ImageSettings;
+import io.faultline.scenario.program.PrivateFiles;
 import io.faultline.scenario.service.ContainerServer;
 import io.faultline.scenario.service.ContainerServer.Account;
 
@@ -24,7 +26,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -394,7 +395,7 @@ public final class ComposeStack implements Stack {
     /// Variables such as `ADMIN_PASSWORD`.
     Map<String, String> adminVariables() {
         var variables = new TreeMap<String, String>();
-        applicationServices().forEach(it -> variables.putAll(it.environment()));
+        applicationServices().forEach(it -> variables.putAll(conceal(it).environment()));
         variables.keySet().removeIf(it -> !it.contains("ADMIN_"));
         return variables;
     }
@@ -402,34 +403,38 @@ public final class ComposeStack implements Stack {
     @Override
     public List<String> healthCheckPaths() {
         return applicationServices()
-                .flatMap(ComposeStack::healthUrls)
-                .map(URI::getRawPath)
+                .flatMap(service ->
+                        healthUrls(service)
+                                .map(URI::getRawPath)
+                                .filter(it -> isPublicPath(service, it)))
                 .filter(it -> !it.isEmpty())
                 .distinct()
                 .toList();
     }
 
-    /// Many images create their first account from variables such as `ADMIN_USERNAME`.
+    /// A drafted client may request the path of a health check, in which a variable can put a
+    /// token.
+    private boolean isPublicPath(ComposeService service, String path) {
+        var place = service.place("healthcheck", "test");
+        return conceal(service).healthcheck().equals(service.healthcheck())
+                || place.source().contains(path) && !PrivateFiles.isPrivate(Path.of(place.file()));
+    }
+
+    private ComposeService conceal(ComposeService service) {
+        return new PrivateSettings(project).conceal(service);
+    }
+
     @Override
     public Optional<String> adminAuthorization() {
         return applicationServices()
-                .map(ComposeService::environment)
-                .flatMap(variables ->
-                        variables.keySet().stream()
-                                .filter(it -> it.endsWith("ADMIN_PASSWORD"))
-                                .sorted()
-                                .flatMap(password ->
-                                        Stream.of("USERNAME", "USER", "EMAIL")
-                                                .map(it ->
-                                                        variables.get(
-                                                                password.replace("PASSWORD", it)))
-                                                .filter(Objects::nonNull)
-                                                .map(user ->
-                                                        ProgramDraft.basicAuthorization(
-                                                                user
-                                                                        + ":"
-                                                                        + variables.get(
-                                                                                password)))))
+                .flatMap(it -> PrivateSettings.basicAuthorization(it).stream())
+                .findFirst();
+    }
+
+    @Override
+    public Optional<String> concealedAuthorization() {
+        return applicationServices()
+                .flatMap(it -> new PrivateSettings(project).concealedAuthorization(it).stream())
                 .findFirst();
     }
 
@@ -471,7 +476,10 @@ public final class ComposeStack implements Stack {
         if (existing.isPresent() || migration.isPresent() || databases().isEmpty()) {
             return false;
         }
-        migration = services.stream().flatMap(it -> ComposeMigration.of(it).stream()).findFirst();
+        migration =
+                services.stream()
+                        .flatMap(it -> ComposeMigration.of(it, conceal(it)).stream())
+                        .findFirst();
         return migration.isPresent();
     }
 

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Selects a working scenario for `init` by testing the candidates in short trial runs
 /// ([DraftRun]), and holds the result.
@@ -57,10 +56,12 @@ public final class DraftSelection {
         if (trial.failure().filter(it -> !it.isStartupFailure()).isPresent()) {
             selectFirstThatPasses(clients.subList(1, clients.size()));
         }
-        if (Stream.of("Authorization", "Cookie").anyMatch(curl.request().headers()::containsKey)) {
+        var variables = curl.request().credentialVariables();
+        if (!variables.isEmpty()) {
             warnings.add(
-                    "the client has the credentials of your command; remove any secrets before you"
-                            + " commit the scenario");
+                    "the credentials of your command are only in your cache; on another machine,"
+                        + " set "
+                            + String.join(", ", variables));
         }
         tryTwoReplicas();
     }

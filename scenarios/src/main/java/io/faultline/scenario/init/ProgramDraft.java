@@ -1,5 +1,6 @@
 package io.faultline.scenario.init;
 
+import io.faultline.scenario.program.PrivateValues;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.toolchain.ProjectModule;
 
@@ -224,10 +225,16 @@ final class ProgramDraft {
 
     /// The header for the account that Spring Security's settings define.
     private Map<String, String> basicAuthHeader() {
-        return config.get("spring.security.user.password")
+        var property = "spring.security.user.password";
+        return config.get(property)
                 .map(password ->
                         config.get("spring.security.user.name").orElse("user") + ":" + password)
-                .map(it -> Map.of("Authorization", basicAuthorization(it)))
+                .map(ProgramDraft::basicAuthorization)
+                .map(it ->
+                        config.isPrivate(property, privateVariables())
+                                ? PrivateValues.conceal("AUTHORIZATION", it)
+                                : it)
+                .map(it -> Map.of("Authorization", it))
                 .orElse(Map.of());
     }
 
@@ -318,22 +325,39 @@ final class ProgramDraft {
         var environment = new LinkedHashMap<String, String>();
         var properties = new LinkedHashMap<String, String>();
         config.environment()
-                .forEach((variable, value) -> environment.put(variable, escapeDollarSigns(value)));
+                .forEach((variable, value) ->
+                        environment.put(
+                                variable,
+                                privateVariables().contains(variable)
+                                        ? PrivateValues.conceal(variable, value)
+                                        : escapeDollarSigns(value)));
         backingServices.propertyOverrides.forEach((property, value) -> {
             if (dropwizard.isPresent() && !environment.containsKey(property)) {
-                properties.put("dw." + property, escapeDollarSigns(value));
+                properties.put("dw." + property, draftedOverride(property, value));
             } else {
                 environment.put(
                         environment.containsKey(property)
                                 ? property
                                 : config.environmentVariable(property),
-                        escapeDollarSigns(value));
+                        draftedOverride(property, value));
             }
         });
         program.put("properties", properties);
         program.put("environment", environment);
         program.values().removeIf(Map.of()::equals);
         return program;
+    }
+
+    /// An HTTP URL keeps all but its host, and that of a database its parameters.
+    private String draftedOverride(String property, String value) {
+        boolean keepsText = value.startsWith("http") || value.contains("?") || value.contains(";");
+        return keepsText && config.isPrivate(property, privateVariables())
+                ? PrivateValues.conceal(config.environmentVariable(property), value)
+                : escapeDollarSigns(value);
+    }
+
+    private List<String> privateVariables() {
+        return composeService.map(ComposeFile.Service::privateVariables).orElse(List.of());
     }
 
     /// A dollar sign would begin a parameter.

@@ -68,6 +68,11 @@ public sealed interface Stack permits CommandStack, ComposeStack, ProgramsStack 
         return Optional.empty();
     }
 
+    /// The same for a draft: a reference if it is private.
+    default Optional<String> concealedAuthorization() {
+        return Optional.empty();
+    }
+
     List<Database> databases();
 
     /// How long it may take to start.

@@ -74,7 +74,7 @@ public final class SurveyedScenario extends ScenarioDraft {
     private Map<String, String> authorizationHeaders(Server server) {
         return survey.findingsOfType(Page.class).stream()
                         .anyMatch(it -> it.server().equals(server) && it.isProtected())
-                ? Map.of("Authorization", stack.adminAuthorization().orElseThrow())
+                ? Map.of("Authorization", stack.concealedAuthorization().orElseThrow())
                 : Map.of();
     }
 
@@ -278,13 +278,6 @@ public final class SurveyedScenario extends ScenarioDraft {
                         "the tables of %s could not be read: %s"
                                 .formatted(failure.host(), failure.reason()));
             }
-        }
-        if (choice.client()
-                .filter(it -> it instanceof WritingClient && !it.target().accountHeader().isEmpty())
-                .isPresent()) {
-            lines.add(
-                    "the client's Authorization header has the administrator's password from the"
-                            + " service's environment, in Base64");
         }
         if (targets.isEmpty()
                 && choice.client().equals(fallbackClient())

@@ -168,11 +168,6 @@ record TestPlacement(SystemAccess access, Path scenarioDirectory) {
         var addresses = new TestAddresses(access, test.sources());
         var variables = new TreeMap<>(addresses.accountVariables());
         var notes = new ArrayList<String>();
-        if (!variables.isEmpty()) {
-            notes.add(
-                    "the test's environment has the administrator's account from the service's"
-                            + " environment");
-        }
         if (test.tool() == Tool.GO) {
             notes.add(
                     "runs do not build the test; after a change, run: go "

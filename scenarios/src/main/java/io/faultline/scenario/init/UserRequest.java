@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.faultline.driver.Placeholders;
+import io.faultline.scenario.program.PrivateValues;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -24,6 +26,8 @@ record UserRequest(
 
     private static final String ID = SampleRequest.ID_PLACEHOLDER;
     private static final String COOKIE = "Cookie";
+    private static final Pattern CREDENTIAL_HEADER =
+            Pattern.compile("(?i)auth|cookie|token|secret|password|api-?key");
     private static final int MAX_FIELDS = 8;
 
     /// A request with `$id` in one of its fields.
@@ -115,7 +119,10 @@ record UserRequest(
     /// As an operation of a declared client.
     Map<String, Object> settings() {
         var escaped = new TreeMap<>(headers);
-        escaped.replaceAll((_, value) -> escape(value));
+        escaped.replaceAll((name, value) ->
+                isCredential(name)
+                        ? PrivateValues.conceal(variableOf(name), value)
+                        : escape(value));
         var settings =
                 ScenarioDraft.mapOf(
                         method.toLowerCase(Locale.ROOT),
@@ -126,6 +133,22 @@ record UserRequest(
                         escape(body));
         settings.values().removeIf(it -> Map.of().equals(it) || "".equals(it));
         return settings;
+    }
+
+    /// The environment variables from which a scenario gets its credentials without the cache.
+    List<String> credentialVariables() {
+        return headers.keySet().stream()
+                .filter(this::isCredential)
+                .map(UserRequest::variableOf)
+                .toList();
+    }
+
+    private boolean isCredential(String header) {
+        return CREDENTIAL_HEADER.matcher(header).find() && !headers.get(header).contains(ID);
+    }
+
+    private static String variableOf(String header) {
+        return header.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
     private static String escape(String text) {

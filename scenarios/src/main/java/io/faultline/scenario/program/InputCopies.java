@@ -1,9 +1,11 @@
 package io.faultline.scenario.program;
 
 import io.faultline.toolchain.BuildTool;
+import io.faultline.toolchain.FileHashes;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -26,22 +29,29 @@ import java.util.stream.Stream;
 /// scenario file, so that the file can be moved out of its project.
 ///
 /// A copy is used only if the original can no longer be found, so that a fix to the original takes
-/// effect. The files are copied once; further directories get hard links to those copies.
+/// effect. Of [PrivateFiles], only the hashes are written. The files are copied once; further
+/// directories get hard links to those copies.
 public final class InputCopies {
 
     public static final String DIRECTORY_NAME = "inputs";
 
+    /// Lists the files that have no copies, in the format of `sha256sum`.
+    public static final String HASHES_NAME = "private.sha256";
+
+    private static final String HASH_SEPARATOR = "  ";
     private static final long MAX_BYTES = 100_000_000;
 
     /// The real paths of files, links and directories, by the paths that the scenario sees.
     private final SortedMap<Path, Path> realPathsByScenarioPath = new TreeMap<>();
 
+    private final SortedMap<Path, String> hashesByPrivatePath = new TreeMap<>();
     private final List<Path> omittedInputs = new ArrayList<>();
     private final Map<Path, Path> firstCopyByOriginal =
             new HashMap<>(); // looked up, never iterated
 
     /// @param inputs absolute paths of existing files and directories
-    public InputCopies(Collection<Path> inputs) throws IOException {
+    /// @param privateFiles real paths
+    public InputCopies(Collection<Path> inputs, Set<Path> privateFiles) throws IOException {
         long room = MAX_BYTES;
         for (var input : inputs) {
             var tree = new Tree(input.toRealPath(), room);
@@ -54,20 +64,17 @@ public final class InputCopies {
                 room = tree.remainingBytes;
             }
         }
+        for (var entry : realPathsByScenarioPath.entrySet()) {
+            if (privateFiles.contains(entry.getValue())) {
+                hashesByPrivatePath.put(entry.getKey(), FileHashes.sha256(entry.getValue()));
+            }
+        }
+        realPathsByScenarioPath.values().removeIf(privateFiles::contains);
     }
 
     /// The inputs that are too large to copy.
     public List<Path> omittedInputs() {
         return List.copyOf(omittedInputs);
-    }
-
-    /// Leaves out files, under whatever name the inputs have them.
-    public void exclude(List<Path> files) throws IOException {
-        for (var file : files) {
-            if (Files.exists(file)) {
-                realPathsByScenarioPath.values().removeIf(file.toRealPath()::equals);
-            }
-        }
     }
 
     /// Writes the copies for a scenario file in a directory, unless they exist.
@@ -79,6 +86,39 @@ public final class InputCopies {
                 Files.createDirectories(copy.getParent());
                 linkOrCopy(entry.getValue(), copy);
             }
+        }
+        if (!hashesByPrivatePath.isEmpty()) {
+            Files.createDirectories(directory.resolve(DIRECTORY_NAME));
+            Files.write(
+                    directory.resolve(HASHES_NAME),
+                    hashesByPrivatePath.entrySet().stream()
+                            .map(it ->
+                                    it.getValue()
+                                            + HASH_SEPARATOR
+                                            + ClassPath.relativeTo(directory, it.getKey()))
+                            .toList());
+        }
+    }
+
+    /// Names each private file that the scenario file in a directory cannot find.
+    static List<String> describeMissing(Path directory) {
+        var hashes = directory.resolve(HASHES_NAME);
+        if (!Files.isRegularFile(hashes)) {
+            return List.of();
+        }
+        try {
+            return Files.readAllLines(hashes).stream()
+                    .map(it ->
+                            Path.of(
+                                    it.substring(
+                                            it.indexOf(HASH_SEPARATOR) + HASH_SEPARATOR.length())))
+                    .filter(it -> !Files.exists(ClassPath.toAbsolute(it, directory)))
+                    .map(it ->
+                            "%s is missing, because results keep only its hash; restore it in the project, or copy it to %s"
+                                    .formatted(it.getFileName(), copyLocation(it, directory)))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -157,9 +197,8 @@ public final class InputCopies {
         }
 
         private static boolean isGenerated(Path directory) {
-            return directory.endsWith(".git")
-                    || directory.endsWith(".gradle")
-                    || ProjectView.holdsResults(directory)
+            return directory.endsWith(".gradle")
+                    || ProjectView.isHidden(directory)
                     || BuildTool.isOutputDirectory(directory);
         }
 

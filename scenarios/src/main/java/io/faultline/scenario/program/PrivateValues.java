@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HexFormat;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,44 +18,99 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Keeps values such as passwords out of scenarios, and so out of results. A scenario has
-/// `private:DIGEST:NAME` in place of each, and the user's cache has the values.
+/// Keeps values such as passwords out of scenarios, and so out of results. A scenario has a
+/// [Reference] in place of each, and the user's cache has the values.
 public final class PrivateValues {
 
-    private static final String PREFIX = "private:";
     private static final int DIGEST_LENGTH = 12;
-    private static final int NAME_OFFSET = PREFIX.length() + DIGEST_LENGTH + 1;
     private static final String CACHE_KIND = "private-values";
     private static final String FILE_NAME = "values";
     private static final int MAX_CACHE_ENTRIES = 100;
 
-    /// What this JVM has stored or read, by reference; never iterated.
+    /// What this JVM has stored or read, by digest and key; never iterated.
     private static final Map<String, String> KNOWN = new ConcurrentHashMap<>();
 
     private PrivateValues() {}
 
+    /// `private:SOURCE:NAME`, or `private:SOURCE:NAME@FILE` for a variable of an env file.
+    ///
+    /// @param source the digest under which the value is stored, or `current` for the value that it
+    ///   has when the scenario is read
+    /// @param name a variable, or a setting of a Compose service, such as `db.environment.PASSWORD`
+    public record Reference(String source, String name, Optional<String> envFile) {
+
+        private static final String CURRENT = "current";
+        private static final Pattern FORM =
+                Pattern.compile("private:(current|\\p{XDigit}{12}):([^@]+)(?:@(.+))?");
+
+        public static Reference toCurrent(String name, Optional<String> envFile) {
+            return new Reference(CURRENT, name, envFile);
+        }
+
+        public static Optional<Reference> parse(String text) {
+            if (!text.startsWith("private:")) {
+                return Optional.empty();
+            }
+            var parts = FORM.matcher(text);
+            return parts.matches()
+                    ? Optional.of(
+                            new Reference(
+                                    parts.group(1),
+                                    parts.group(2),
+                                    Optional.ofNullable(parts.group(3))))
+                    : Optional.empty();
+        }
+
+        public boolean isCurrent() {
+            return CURRENT.equals(source);
+        }
+
+        public Reference storedUnder(String digest) {
+            return new Reference(digest, name, envFile);
+        }
+
+        public Reference withEnvFile(UnaryOperator<String> change) {
+            return new Reference(source, name, envFile.map(change));
+        }
+
+        @Override
+        public String toString() {
+            return "private:" + source + ":" + name + envFile.map("@"::concat).orElse("");
+        }
+    }
+
     /// Stores values under one digest of all of them, so that none can be guessed alone.
     ///
-    /// @return their references, by the same names
-    public static Map<String, String> store(SortedMap<String, String> values) {
+    /// @return the digest
+    public static String store(SortedMap<String, String> values) {
         var digest =
                 FileHashes.sha256(
                                 values.entrySet().stream()
                                         .map(Object::toString)
                                         .collect(Collectors.joining("\0")))
                         .substring(0, DIGEST_LENGTH);
-        var references = new TreeMap<>(values);
-        references.replaceAll((name, _) -> PREFIX + digest + ":" + name);
         var stored = new Properties();
-        references.forEach((name, reference) -> stored.put(reference, values.get(name)));
+        values.forEach((name, value) -> stored.put(keyOf(digest, name), value));
         if (!values.isEmpty()) {
             write(digest, stored);
         }
         remember(stored);
-        return references;
+        return digest;
+    }
+
+    /// Stores a value that no source has in this form, and returns its reference. Without the
+    /// cache, the value is that of an environment variable.
+    public static String conceal(String variable, String value) {
+        return keyOf(store(new TreeMap<>(Map.of(variable, value))), variable);
+    }
+
+    private static String keyOf(String digest, String name) {
+        return new Reference(digest, name, Optional.empty()).toString();
     }
 
     private static void write(String digest, Properties values) {
@@ -84,27 +139,23 @@ public final class PrivateValues {
     }
 
     public static boolean isReference(String text) {
-        return text.startsWith(PREFIX)
-                && text.startsWith(":", NAME_OFFSET - 1)
-                && digestOf(text).chars().allMatch(HexFormat::isHexDigit);
-    }
-
-    private static String digestOf(String reference) {
-        return reference.substring(PREFIX.length(), NAME_OFFSET - 1);
-    }
-
-    public static String nameOf(String reference) {
-        return reference.substring(NAME_OFFSET);
+        return Reference.parse(text).isPresent();
     }
 
     /// Whether a text is a reference whose value the cache lacks.
     public static boolean isMissing(String text) {
-        return isReference(text) && find(text).isEmpty();
+        return Reference.parse(text).filter(it -> find(it).isEmpty()).isPresent();
     }
 
-    private static Optional<String> find(String reference) {
-        if (!KNOWN.containsKey(reference)) {
-            var entry = CacheEntry.of(CACHE_KIND, digestOf(reference));
+    /// Whether a text is the value of a reference.
+    static boolean isValue(String text) {
+        return KNOWN.containsValue(text);
+    }
+
+    private static Optional<String> find(Reference reference) {
+        var key = keyOf(reference.source, reference.name);
+        if (!KNOWN.containsKey(key)) {
+            var entry = CacheEntry.of(CACHE_KIND, reference.source);
             if (!entry.isIntact()) {
                 return Optional.empty();
             }
@@ -116,27 +167,55 @@ public final class PrivateValues {
                 return Optional.empty(); // It has just been evicted.
             }
         }
-        return Optional.ofNullable(KNOWN.get(reference));
+        return Optional.ofNullable(KNOWN.get(key));
+    }
+
+    /// The value of a reference; any other text as it is.
+    ///
+    /// @throws IllegalArgumentException if the value is missing
+    public static String reveal(String text) {
+        return Reference.parse(text)
+                .map(it ->
+                        find(it).orElseThrow(
+                                        () -> new IllegalArgumentException(describeMissing(it))))
+                .orElse(text);
     }
 
     /// The settings with each value that the cache has.
     public static ProgramSettings reveal(ProgramSettings settings) {
-        if (referencesIn(settings).findAny().isEmpty()) {
+        if (textsIn(settings).noneMatch(PrivateValues::isReference)) {
             return settings;
         }
-        var environment = new LinkedHashMap<>(settings.environment());
-        environment.replaceAll((_, it) -> reveal(it));
         return RecordCopier.in(
                 settings,
                 "environment",
-                environment,
+                revealAll(settings.environment()),
+                "properties",
+                revealAll(settings.properties()),
+                "arguments",
+                revealAll(settings.arguments()),
                 "command",
                 settings.command().map(PrivateValues::revealAll),
                 "entrypoint",
                 settings.entrypoint().map(PrivateValues::revealAll),
+                "before",
+                settings.before().map(steps -> steps.stream().map(PrivateValues::reveal).toList()),
                 "healthcheck",
                 settings.healthcheck()
                         .map(it -> RecordCopier.in(it, "test", revealAll(it.test()))));
+    }
+
+    private static InitStep reveal(InitStep step) {
+        return new InitStep(
+                step.main(),
+                revealAll(step.arguments()),
+                step.command().map(PrivateValues::revealAll));
+    }
+
+    private static Map<String, Literal> revealAll(Map<String, Literal> values) {
+        var revealed = new LinkedHashMap<>(values);
+        revealed.replaceAll((_, it) -> reveal(it));
+        return revealed;
     }
 
     private static List<Literal> revealAll(List<Literal> words) {
@@ -144,28 +223,54 @@ public final class PrivateValues {
     }
 
     private static Literal reveal(Literal word) {
-        return isReference(word.text()) ? find(word.text()).map(Literal::new).orElse(word) : word;
+        return Reference.parse(word.text())
+                .flatMap(PrivateValues::find)
+                .map(Literal::new)
+                .orElse(word);
     }
 
-    /// Why a program cannot run, if the value of a reference is missing.
+    /// Why a program cannot run, if the values of references are missing.
     public static Optional<String> describeMissing(ProgramSettings settings) {
-        return referencesIn(settings)
-                .filter(PrivateValues::isMissing)
-                .findFirst()
-                .map(it ->
-                        "%s comes from an env file, so results do not contain it; run this in the project with its Compose and env files, or give the value with --set"
-                                .formatted(nameOf(it)));
+        return describeMissing(textsIn(settings));
     }
 
-    private static Stream<String> referencesIn(ProgramSettings settings) {
-        return Stream.concat(
-                        settings.environment().values().stream(),
-                        Stream.of(
-                                        settings.command(),
-                                        settings.entrypoint(),
-                                        settings.healthcheck().map(HealthCheckSettings::test))
-                                .flatMap(it -> it.orElse(List.of()).stream()))
-                .map(Literal::text)
-                .filter(PrivateValues::isReference);
+    /// The same for any texts.
+    public static Optional<String> describeMissing(Stream<String> texts) {
+        return texts.filter(PrivateValues::isMissing)
+                .distinct()
+                .map(it -> describeMissing(Reference.parse(it).orElseThrow()))
+                .reduce((one, other) -> one + "\n" + other);
+    }
+
+    private static String describeMissing(Reference reference) {
+        var remedy =
+                reference.name.contains(".") && reference.envFile.isEmpty()
+                        ? "run this in the project, with its Compose files, env files and"
+                                + " environment variables"
+                        : "set it in your environment"
+                                + reference.envFile.map(" or in "::concat).orElse("");
+        return "the value of %s is missing, because scenarios and results keep only a reference to it; %s"
+                .formatted(reference.name, remedy);
+    }
+
+    private static Stream<String> textsIn(ProgramSettings settings) {
+        var steps =
+                settings.before().orElse(List.of()).stream()
+                        .flatMap(it ->
+                                Stream.concat(
+                                        it.arguments().stream(),
+                                        it.command().orElse(List.of()).stream()));
+        var words =
+                Stream.of(
+                                settings.environment().values(),
+                                settings.properties().values(),
+                                settings.arguments(),
+                                settings.command().orElse(List.of()),
+                                settings.entrypoint().orElse(List.of()),
+                                settings.healthcheck()
+                                        .map(HealthCheckSettings::test)
+                                        .orElse(List.of()))
+                        .flatMap(Collection::stream);
+        return Stream.concat(words, steps).map(Literal::text);
     }
 }

@@ -91,7 +91,19 @@ public record ProgramLaunch(
                                 "there is no such jar; " + AGENT_LOCATION_HINT));
             }
         }
+        all.replaceAll(this::withoutPrivateText);
         return all;
+    }
+
+    private Ignored withoutPrivateText(Ignored ignored) {
+        for (var name : OPTION_VARIABLES) {
+            var text = settings.environment().getOrDefault(name, new Literal("")).text();
+            if (PrivateValues.isValue(text)
+                    && text.contains(ignored.option().split("[= ]", 2)[0])) {
+                return new Ignored("an option of " + name, ignored.reason());
+            }
+        }
+        return ignored;
     }
 
     /// The program's environment variables.

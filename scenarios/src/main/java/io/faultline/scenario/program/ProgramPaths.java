@@ -48,6 +48,10 @@ public record ProgramPaths(DataFiles inputs) {
         }
         var found =
                 mapValue(withAbsoluteAgentPaths(programs), CLASS_PATH_KEY, this::resolveClassPath);
+        inputs.directory()
+                .map(InputCopies::describeMissing)
+                .orElse(List.of())
+                .forEach(inputs.noteListener());
         var names = new ArrayList<Yaml>();
         var options = new JvmOptionSettings(inputs);
         options.checkOptions(programs);

@@ -121,15 +121,20 @@ final class ProjectView {
                     ? FileTemplate.Access.HIDDEN
                     : FileTemplate.Access.PRIVATE;
         }
-        if (HIDDEN_NAMES.contains(entry.getFileName().toString())
-                || entry.equals(UserCache.cacheDirectory())
-                || ProgramDirectories.holdsProgramRoots(entry)
-                || holdsResults(entry)) {
+        if (isHidden(entry)) {
             return FileTemplate.Access.HIDDEN;
         }
         return entry.endsWith("node_modules") || isPythonEnvironment(entry)
                 ? FileTemplate.Access.READ_ONLY
                 : FileTemplate.Access.PRIVATE;
+    }
+
+    /// Whether no program sees a directory.
+    static boolean isHidden(Path directory) {
+        return HIDDEN_NAMES.contains(directory.getFileName().toString())
+                || directory.equals(UserCache.cacheDirectory())
+                || ProgramDirectories.holdsProgramRoots(directory)
+                || holdsResults(directory);
     }
 
     private static boolean isPythonEnvironment(Path directory) {
@@ -138,7 +143,7 @@ final class ProjectView {
 
     /// Whether a directory holds Faultline's results. A compiler may also write to `out`, so `out`
     /// counts only if it contains nothing else.
-    static boolean holdsResults(Path directory) {
+    private static boolean holdsResults(Path directory) {
         return UnwatchedFiles.isResultsDirectory(directory)
                 || Files.exists(directory.resolve(".lock")) && directory.toFile().list().length == 1
                 || directory.endsWith("out") && hasOnlyResults(directory);

@@ -39,7 +39,7 @@ public final class FirstFailureReports {
 
     /// What a failure may have besides the files of a run.
     private static final List<String> INPUT_NAMES =
-            List.of(GuidedScenarios.NAME, InputCopies.DIRECTORY_NAME);
+            List.of(GuidedScenarios.NAME, InputCopies.DIRECTORY_NAME, InputCopies.HASHES_NAME);
 
     private final Path folder;
     private final Writer writer;

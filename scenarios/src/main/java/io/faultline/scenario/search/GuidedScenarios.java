@@ -1,6 +1,7 @@
 package io.faultline.scenario.search;
 
 import io.faultline.model.effect.Difference;
+import io.faultline.model.runtime.disk.FileTree;
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
@@ -13,6 +14,7 @@ import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.compose.PrivateSettings;
 import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.program.InputCopies;
+import io.faultline.scenario.program.PrivateFiles;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.service.ServerSettings;
 
@@ -99,18 +101,31 @@ public final class GuidedScenarios {
     public synchronized void write(Optional<? extends Map<String, String>> settings, Path place)
             throws IOException {
         if (inputs == null) {
-            inputs = new InputCopies(inputPaths(baseScenario.scenario()));
-            inputs.exclude(
-                    baseScenario
-                            .scenario()
-                            .compose()
-                            .map(it -> PrivateSettings.reread(it, System.getenv()).files())
-                            .orElse(List.of()));
+            inputs =
+                    new InputCopies(
+                            inputPaths(baseScenario.scenario()),
+                            privateFiles(baseScenario.scenario()));
         }
         inputs.writeTo(Files.createDirectories(place));
         if (settings.isPresent()) {
             write(baseScenario.withOverrides(settings.get()), place);
         }
+    }
+
+    /// The real paths of the programs' files that no result may have a copy of.
+    public static SortedSet<Path> privateFiles(Scenario scenario) throws IOException {
+        var files = PrivateFiles.below(inputPaths(scenario));
+        for (var file :
+                scenario.compose()
+                        .map(it -> PrivateSettings.reread(it, System.getenv()).files())
+                        .orElse(List.of())) {
+            files.add(Path.of(FileTree.canonicalPath(file.toString())));
+        }
+        for (var file : ScenarioPathRewriter.envFiles(ScenarioWriter.write(scenario))) {
+            files.add(Path.of(FileTree.canonicalPath(file)));
+        }
+        files.removeIf(it -> !Files.isRegularFile(it));
+        return files;
     }
 
     /// Everything that the programs name by path, except the installations of servers.

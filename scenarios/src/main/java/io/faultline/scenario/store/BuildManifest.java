@@ -252,12 +252,10 @@ public record BuildManifest(List<Entry> files) {
             if (file.matchesPath(CommandOutput::isCurrent)) {
                 continue;
             }
+            var absence = file.matchesPath(Files::exists) ? " is no longer used" : " is missing";
             changes.putIfAbsent(
                     file.name,
-                    file.path
-                            + (laterNames.contains(file.name)
-                                    ? " has changed"
-                                    : " is no longer used"));
+                    file.path + (laterNames.contains(file.name) ? " has changed" : absence));
         }
         var named =
                 changes.values().stream()

@@ -109,7 +109,7 @@ class OtherBuildTest {
         writeJar("2", 0);
         Files.move(folder.resolve("conf/server.conf"), folder.resolve("conf/other.conf"));
         assertRefused(resume(), "lib.jar has changed");
-        assertThat(resume().err()).contains("other.conf is new", "server.conf is no longer used");
+        assertThat(resume().err()).contains("other.conf is new", "server.conf is missing");
     }
 
     @Test

@@ -393,7 +393,32 @@ volumes: ["./link:/l"]          | tty: false                | a mounts /
         assertThat(PrivateValues.describeMissing(web.apply(foreign)))
                 .get()
                 .asString()
-                .startsWith("web.environment.KEY comes from an env file");
+                .startsWith("the value of web.environment.KEY is missing");
+    }
+
+    @Test
+    void aReferenceToAComposeSettingGetsItsValueWhetherThatIsPrivateOrNot() throws IOException {
+        write(
+                "compose.yaml",
+                "services: { web: { image: a, environment: { KEY: '${KEY_OF_TEST:-open}' } } }");
+        var text =
+                COMPOSE_SETTING
+                        + "programs: { test: { image: a, environment: { K:"
+                        + " private:current:web.environment.KEY } } }";
+        var withDefault = parse(text);
+        write(".env", "KEY_OF_TEST=hush");
+        var withSecret = parse(text);
+
+        assertThat(List.of(withDefault, withSecret))
+                .map(it ->
+                        it.programs()
+                                .orElseThrow()
+                                .resolvedSettings("test")
+                                .environment()
+                                .get("K")
+                                .text())
+                .containsExactly("open", "hush");
+        assertThat(ScenarioWriter.write(withSecret)).doesNotContain("hush");
     }
 
     @Test

@@ -131,8 +131,10 @@ class CommandProjectsTest {
                 .contains(
                         "POST /notes/, and reads table Note",
                         "writes succeed",
-                        "remove any secrets");
-        assertThat(project.scenarioText()).contains("select note_text from").doesNotContain("milk");
+                        "on another machine, set AUTHORIZATION");
+        assertThat(project.scenarioText())
+                .contains("select note_text from")
+                .doesNotContain("milk", "Bearer");
     }
 
     @Test

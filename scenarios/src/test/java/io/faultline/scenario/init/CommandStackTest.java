@@ -62,11 +62,18 @@ class CommandStackTest {
     @Test
     void aFileThatIsParsedMustBeUtf8ButOneThatIsOnlySearchedNeedNot() throws IOException {
         var project = Files.createDirectories(directory.resolve("shop"));
-        Files.writeString(project.resolve("server.js"), "process.env.PORT // Köln", StandardCharsets.ISO_8859_1);
+        Files.writeString(
+                project.resolve("server.js"),
+                "process.env.PORT // Köln",
+                StandardCharsets.ISO_8859_1);
         assertThat(settingsYaml(stackFromFiles("package.json", "{}"))).contains("PORT");
 
-        Files.writeString(project.resolve("package.json"), "{\"name\": \"Köln\"}", StandardCharsets.ISO_8859_1);
-        assertThatThrownBy(this::stackFromFiles).hasMessageContaining("package.json:1:12: this is not UTF-8 text");
+        Files.writeString(
+                project.resolve("package.json"),
+                "{\"name\": \"Köln\"}",
+                StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(this::stackFromFiles)
+                .hasMessageContaining("package.json:1:12: this is not UTF-8 text");
     }
 
     @Test
@@ -155,7 +162,7 @@ class CommandStackTest {
     }
 
     @Test
-    void valuesAreCopiedFromDotEnvExampleButNotFromDotEnv() throws IOException {
+    void aDraftRefersToTheEnvFileThatItsProgramDoesNotRead() throws IOException {
         var url = "DATABASE_URL=postgres://ann:secret@localhost/shop";
 
         assertThat(
@@ -167,7 +174,8 @@ class CommandStackTest {
                                         "process.env.DATABASE_URL",
                                         ".env.example",
                                         url)))
-                .contains("ann:secret@localhost", "service: postgres");
+                .contains("private:current:DATABASE_URL@.env.example", "service: postgres")
+                .doesNotContain("secret");
         assertThat(settingsYaml(stackFromFiles(".env", url)))
                 .contains("service: postgres")
                 .doesNotContain("DATABASE_URL");

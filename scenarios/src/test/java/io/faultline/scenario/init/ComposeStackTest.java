@@ -118,6 +118,31 @@ class ComposeStackTest {
     }
 
     @Test
+    void aDraftRefersToWhatTheServicesTakeFromAnEnvFile() throws IOException {
+        Files.writeString(directory.resolve(".env"), "KEY=hush");
+        var stack =
+                stackWithServices(
+                        """
+                        db: { image: postgres }
+                        web:
+                          image: web
+                          command: env KEY=$KEY python manage.py runserver
+                          environment: { ADMIN_USER: ann, ADMIN_PASSWORD: $KEY }
+                          healthcheck: { test: "curl http://localhost:80/$KEY http://localhost:80/up" }
+                        """);
+        stack.tryAddMigration();
+
+        assertThat(stack.concealedAuthorization())
+                .contains("private:current:web.admin-authorization");
+        assertThat(stack.adminVariables())
+                .containsValues("ann", "private:current:web.environment.ADMIN_PASSWORD");
+        assertThat(stack.healthCheckPaths()).containsExactly("/up");
+        assertThat(stack.settings(false) + " " + stack.findings())
+                .contains("migrate")
+                .doesNotContain("hush");
+    }
+
+    @Test
     void djangosDevelopmentServerGetsItsMigrationOnce() throws IOException {
         var stack =
                 stackWithServices(

@@ -37,6 +37,17 @@ class CurlCommandTest {
     }
 
     @Test
+    void credentialsAreDraftedAsReferences() {
+        var request =
+                new CurlCommand("curl localhost -H 'X-Api-Key: hush' -b session=hush -u ann:hush")
+                        .request();
+
+        assertThat(request.settings().toString()).doesNotContain("hush", "Basic");
+        assertThat(request.credentialVariables())
+                .containsExactly("AUTHORIZATION", "COOKIE", "X_API_KEY");
+    }
+
+    @Test
     void anIdThatTheUserHasPlacedIsTheOnlyOne() {
         assertThat(variants("curl localhost -d a=1 -d b=$id"))
                 .extracting(UserRequest.Variant::field)

@@ -165,6 +165,31 @@ class ProjectScenarioTest {
     }
 
     @Test
+    void theValuesOfFilesThatGitIgnoresAreDraftedAsReferences() throws IOException {
+        write("My Shop/.gitignore", "application.properties\ncompose.yaml\n");
+        write(
+                "My Shop/compose.yaml",
+                "services: { shop: { build: ., environment: { KEY: hush } } }");
+
+        var draft =
+                draftWithConfigFile(
+                        "orders",
+                        SPRING_BOOT_JARS + " spring-jdbc-6 postgresql-42.7.7",
+                        "application.properties",
+                        """
+                        spring.datasource.url=jdbc:postgresql://localhost/shop?password=hush
+                        spring.security.user.password=hush
+                        """);
+
+        assertThat(draft.text())
+                .contains(
+                        "KEY: private:",
+                        "SPRING_DATASOURCE_URL: private:",
+                        "Authorization: private:")
+                .doesNotContain("hush", "Basic");
+    }
+
+    @Test
     void aSpringServiceGetsItsBackingServicesAndAClientThatRetries() throws IOException {
         var scenario =
                 draftWithConfigFile(
