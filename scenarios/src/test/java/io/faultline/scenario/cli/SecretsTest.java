@@ -200,7 +200,7 @@ class SecretsTest {
                         "files out/run job --at 500ms");
 
         assertThat(output).contains("got 49", "got 21", "got 14", "private: app/.env");
-        assertThat(output.lines().filter(it -> it.contains(" exits with ")))
+        assertThat(output.lines().filter(it -> it.matches("[a-z]+ exits with .*")))
                 .as(output)
                 .hasSize(10)
                 .allMatch(it -> it.endsWith(" 0") || it.endsWith(" 1"));
