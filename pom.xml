@@ -31,10 +31,6 @@
     <module>scenarios</module>
     <module>scenarios/entities</module>
     <module>scenarios/distribution</module>
-    <module>scenarios/distribution/renamed/simulation-kernel</module>
-    <module>scenarios/distribution/renamed/fault-model</module>
-    <module>scenarios/distribution/renamed/reports</module>
-    <module>scenarios/distribution/renamed/scenarios</module>
     <module>docs/examples/extensions</module>
     <module>docs/examples/libraries</module>
   </modules>

@@ -112,64 +112,6 @@ public record Result(
         Mechanisms mechanisms,
         Optional<Conclusion> overruling) {
 
-    /// A result that does not say what its faults cost.
-    public Result(
-            String scenario,
-            long seed,
-            String fingerprint,
-            Outcome outcome,
-            Phases phases,
-            Trace trace,
-            SequencedMap<String, Measurement> measurements,
-            List<Metric> own,
-            List<Finding> findings,
-            List<UnexpectedFinding> found,
-            Verdict verdict,
-            Map<String, String> definitions,
-            SequencedMap<PartitionId, Location> places,
-            List<NetworkPartitionState> partings,
-            String replay,
-            String version) {
-        var clients = ClientHistory.of(trace);
-        var timeline = new RunTimeline(trace, partings);
-        this(
-                scenario,
-                seed,
-                fingerprint,
-                outcome,
-                phases,
-                trace,
-                measurements,
-                own,
-                findings,
-                found,
-                verdict,
-                definitions,
-                places,
-                partings,
-                replay,
-                version,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                HangDumps.NONE,
-                clients,
-                timeline,
-                List.of(),
-                new PassingRuns(),
-                Optional.empty(),
-                Optional.empty(),
-                new Mechanisms(
-                        trace,
-                        outcome.clock(),
-                        timeline,
-                        clients,
-                        partings,
-                        Optional.empty(),
-                        List::of),
-                Optional.empty());
-    }
-
     public Result {
         places = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(places));
         partings = List.copyOf(partings);
@@ -437,6 +379,8 @@ public record Result(
             List<Judgement> judgements,
             String replay,
             String version) {
+        var clients = ClientHistory.of(trace);
+        var timeline = new RunTimeline(trace, List.of());
         return new Result(
                 scenario,
                 seed,
@@ -453,6 +397,25 @@ public record Result(
                 new LinkedHashMap<>(),
                 List.of(),
                 replay,
-                version);
+                version,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                HangDumps.NONE,
+                clients,
+                timeline,
+                List.of(),
+                new PassingRuns(),
+                Optional.empty(),
+                Optional.empty(),
+                new Mechanisms(
+                        trace,
+                        outcome.clock(),
+                        timeline,
+                        clients,
+                        List.of(),
+                        Optional.empty(),
+                        List::of),
+                Optional.empty());
     }
 }

@@ -167,7 +167,7 @@ class HtmlReportTest {
     @Test
     void whatIsWrittenByOthersIsText() throws IOException {
         var result =
-                new Result(
+                Results.of(
                         "<script>alert(1)</script>",
                         RESULT.seed(),
                         RESULT.fingerprint(),

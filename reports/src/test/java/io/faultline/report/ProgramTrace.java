@@ -1,6 +1,5 @@
 package io.faultline.report;
 
-import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Retelling;
@@ -87,13 +86,20 @@ final class ProgramTrace {
     /// A fault that changes no host's state, and never ends.
     ProgramTrace injectFault(double millis, String kind, String detail, FaultTarget target) {
         int fault = faultCount++;
-        int entry = entries.trace().size();
         observeAt(
                 millis,
                 "faults",
-                new FaultInjected(fault, kind, detail, List.of()),
+                new FaultInjected(
+                        fault,
+                        kind,
+                        detail,
+                        List.of(),
+                        1,
+                        "",
+                        target.scope(),
+                        target.hosts(),
+                        FaultInjected.Strength.UNRATED),
                 new FaultTookEffect(fault));
-        new Annotation<>(entries.trace().get(entry), target).attachTo(entries.trace());
         return this;
     }
 

@@ -146,7 +146,7 @@ public final class ThreeRegions {
                         Concern.COVERAGE,
                         Answer.INCONCLUSIVE,
                         "no recovery was ever queued"));
-        return new Result(
+        return Results.of(
                 "three-regions",
                 42,
                 FINGERPRINT,

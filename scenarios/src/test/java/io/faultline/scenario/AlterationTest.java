@@ -2,7 +2,6 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.kernel.Agenda;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.PartitionId;
@@ -46,7 +45,7 @@ class AlterationTest {
                             Map.of());
 
     private static Trace run(Alteration alteration) {
-        return Run.of(SCENARIO, alteration, "", "", Agenda.LADDER, _ -> {}).result().trace();
+        return Run.of(SCENARIO, new Run.Options("", "").altered(alteration)).result().trace();
     }
 
     private static Alteration without(Integer... faults) {

@@ -75,7 +75,7 @@ class FarFutureTest {
         var text = new Source("far.yaml", FRAME + system);
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(text, Map.of());
         for (var agenda : Agenda.values()) {
-            var run = Run.of(scenario, "", "", agenda, _ -> {});
+            var run = Run.of(scenario, new Run.Options("", "").on(agenda));
             assertThat(run.failure()).isEmpty();
             assertThat(run.result().outcome().ending()).isEqualTo(Ending.END_TIME);
         }

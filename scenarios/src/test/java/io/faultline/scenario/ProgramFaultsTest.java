@@ -65,6 +65,17 @@ class ProgramFaultsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "faults: [{ at: 1s, lost-request: { call: PUB } }]",
+                "faults: [{ after: { call-sent: { call: PUB } }, crash: { nodes: [n1] } }]"
+            })
+    void aVerbOfNatsIsRefusedWithTheNameOfItsCall(String faults) {
+        assertThatThrownBy(() -> parse(PROGRAMS_SCENARIO + faults))
+                .hasMessageContainingAll("it.yaml:6:", "'PUB'", "'publish SUBJECT'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "address-change",
                 "connection-blackhole",
                 "connection-delay",

@@ -249,7 +249,11 @@ class ScheduleTest {
                   message-loss: { chance: 50% }
                 """;
         var all = Run.of(scenario(1, faults), "", "").result();
-        var run = Run.without(Set.of(0), scenario(1, faults), "", "").result();
+        var run =
+                Run.of(
+                                scenario(1, faults),
+                                new Run.Options("", "").altered(Alteration.without(Set.of(0))))
+                        .result();
         assertThat(run.trace().all(FaultInjected.class)).hasSizeGreaterThan(2);
         assertThat(run.trace().all(FaultInjected.class))
                 .containsExactlyElementsOf(

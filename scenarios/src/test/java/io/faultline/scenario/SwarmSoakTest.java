@@ -167,7 +167,7 @@ class SwarmSoakTest {
     }
 
     static void check(Scenario scenario) {
-        var run = Run.of(scenario, "", "", Agenda.HEAP, _ -> {});
+        var run = Run.of(scenario, new Run.Options("", "").on(Agenda.HEAP));
         var result = run.result();
         assertThat(run.failure()).as("seed %d", scenario.seed()).isEmpty();
         assertThat(result.verdict().judgements())

@@ -21,8 +21,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Records the contents of the messages of [Guest]s. Their released fingerprints allow no further
-/// observations, so this builds a copy of the trace in which they look like those of entities.
+/// Records the contents of the messages of [Guest]s. They are sent like those of the model, whose
+/// trace has no contents, so a rerun builds a copy in which they look like those of entities.
 public final class GuestMessages {
     private final Retelling copy = new Retelling();
     private final Map<NodeId, String> senders = new HashMap<>();

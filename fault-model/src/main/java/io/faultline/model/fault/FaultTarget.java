@@ -1,13 +1,32 @@
 package io.faultline.model.fault;
 
 import io.faultline.model.cluster.Node;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultInjected.Scope;
 
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What one injection of a fault has hit. It annotates the injection, so it is not part of the
-/// fingerprint.
+/// What one injection of a fault has hit.
 public sealed interface FaultTarget {
+
+    static FaultTarget of(FaultInjected fault) {
+        return switch (fault.scope()) {
+            case HOSTS -> new Hosts(fault.hosts());
+            case LINKS -> new Links(fault.hosts());
+            case PARTITION -> new NetworkPartition();
+            case UNKNOWN -> new Unknown();
+        };
+    }
+
+    default Scope scope() {
+        return switch (this) {
+            case Hosts _ -> Scope.HOSTS;
+            case Links _ -> Scope.LINKS;
+            case NetworkPartition _ -> Scope.PARTITION;
+            case Unknown _ -> Scope.UNKNOWN;
+        };
+    }
 
     /// The hosts that the fault has chosen, if any.
     default List<String> hosts() {

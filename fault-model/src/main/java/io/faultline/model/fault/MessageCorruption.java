@@ -41,6 +41,6 @@ public record MessageCorruption(
 
     @Override
     public Aftermath aftermath() {
-        return Strength.isRare(chance) ? Aftermath.NONE : Aftermath.ofLost(messages);
+        return FaultRating.isRare(chance) ? Aftermath.NONE : Aftermath.ofLost(messages);
     }
 }

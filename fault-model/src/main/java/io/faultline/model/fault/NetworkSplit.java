@@ -66,7 +66,7 @@ public record NetworkSplit(
                 .toList();
     }
 
-    /// As it was before splits could be one-way, so that fingerprints are, too.
+    /// Leaves out the settings that have their defaults.
     @Override
     public String toString() {
         return Cut.said(

@@ -123,7 +123,6 @@ public record Restart(
         while (!left.isEmpty()) {
             var node = left.remove();
             if (effect.mayTakeOut(node, node.partitions())) {
-                effect.annotate(new RestartProgress(Optional.of(node.toString()), left.size()));
                 Runnable next = () -> restartNext(left, world, timers, takesEffect, effect);
                 restart(
                         node,
@@ -131,10 +130,11 @@ public record Restart(
                         takesEffect,
                         effect,
                         () -> timers.after(0, () -> goOn(node, world, timers, next)));
+                effect.restartAwaits(node.toString(), left.size());
                 return;
             }
         }
-        effect.annotate(new RestartProgress(Optional.empty(), 0));
+        effect.restartAwaits("", 0);
     }
 
     private void goOn(Node node, World world, FaultTimers timers, Runnable next) {

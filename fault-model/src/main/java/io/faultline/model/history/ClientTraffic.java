@@ -59,7 +59,10 @@ public sealed interface ClientTraffic extends OwnObservation {
     }
 
     /// @param call empty if the connection was never established
-    record CallFailed(Connection connection, String call, Cause cause) implements ClientTraffic {
+    /// @param crossedIdleClose whether its request crossed the server's closing of the idle
+    ///   connection
+    record CallFailed(Connection connection, String call, Cause cause, boolean crossedIdleClose)
+            implements ClientTraffic {
         @Override
         public String toString() {
             return (call.isEmpty() ? "a connection" : call)
@@ -78,9 +81,6 @@ public sealed interface ClientTraffic extends OwnObservation {
             return "speaks another protocol than HTTP/1 with " + connection;
         }
     }
-
-    /// Annotates a [CallFailed] whose request crossed the server's closing of the idle connection.
-    record CrossedIdleClose() {}
 
     /// Why a call has no response.
     enum Cause {

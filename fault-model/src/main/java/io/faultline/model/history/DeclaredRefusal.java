@@ -1,7 +1,14 @@
 package io.faultline.model.history;
 
-/// Annotates the line in which a declared client says that a call certainly had no effect.
+import io.faultline.model.observation.Observed.OwnObservation;
+
+/// A declared client says that the call of its latest line certainly had no effect.
 ///
 /// @param isOutage whether it got no connection or a server error, as opposed to a refusal that may
 ///   be correct
-public record DeclaredRefusal(boolean isOutage) {}
+public record DeclaredRefusal(boolean isOutage) implements OwnObservation {
+    @Override
+    public String toString() {
+        return isOutage ? "found the service unavailable" : "was declined by the service";
+    }
+}

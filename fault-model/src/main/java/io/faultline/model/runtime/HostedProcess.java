@@ -10,9 +10,7 @@ import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.history.HealthRestart;
 import io.faultline.model.history.RequestLog;
-import io.faultline.model.history.RequestedExit;
 import io.faultline.model.network.Message;
 import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
@@ -482,11 +480,11 @@ abstract class HostedProcess extends Guest {
             endRun(code, false);
             return;
         }
-        var exit = observe(new ProgramExited(code));
-        if (isAskedToStop()) {
-            annotateTraceEntry(exit, new RequestedExit(false));
-        } else if (code == 0 && HostPolicies.isOneShot(world, lifetime.node)) {
-            annotateTraceEntry(exit, new RequestedExit(true));
+        boolean completed =
+                !isAskedToStop() && code == 0 && HostPolicies.isOneShot(world, lifetime.node);
+        var failedCheck = unhealthy.filter(_ -> !isAskedToStop()).map(it -> it.reason).orElse("");
+        Kronos.observe(new ProgramExited(code, isAskedToStop(), completed, failedCheck));
+        if (completed) {
             hasCompleted = true;
             releaseDependents();
         }
@@ -495,7 +493,6 @@ abstract class HostedProcess extends Guest {
         } else if (wasAskedToTerminate) {
             nodeStopCancelled();
         } else if (unhealthy.isPresent()) {
-            annotateTraceEntry(exit, new HealthRestart(unhealthy.get().reason));
             startIn(unhealthy.get().delay.toNanos());
         } else if (HostPolicies.of(world, lifetime.node).restartOn().restartsAfterExit(code)) {
             lifetime.restartAfter.ifPresent(time -> startIn(nextRestartDelay(time)));

@@ -323,11 +323,23 @@ public final class NodePlatform implements Platform {
                 && guest instanceof JavaProcess it) {
             runObservation(() -> it.clientPrograms().onTablesRead(tables));
         } else if (lastLineIndex < trace().size()) {
-            var value =
-                    report instanceof GuestReport.CallRefused(boolean isOutage)
-                            ? new DeclaredRefusal(isOutage)
-                            : report;
-            new Annotation<>(trace().get(lastLineIndex), value).attachTo(trace());
+            runObservation(() -> recordAboutLastLine(report));
+        }
+    }
+
+    private void recordAboutLastLine(GuestReport report) {
+        switch (report) {
+            case GuestReport.CallRefused it -> Kronos.observe(new DeclaredRefusal(it.isOutage()));
+            case GuestReport.ClientStatus it ->
+                    Kronos.observe(new ClientReported(it.status(), it.reason()));
+            case GuestReport.QueryResult it ->
+                    Kronos.observe(
+                            new QueryChecked(
+                                    it.check(),
+                                    it.rows(),
+                                    it.hasMoreRows(),
+                                    it.error().orElse("")));
+            default -> new Annotation<>(trace().get(lastLineIndex), report).attachTo(trace());
         }
     }
 

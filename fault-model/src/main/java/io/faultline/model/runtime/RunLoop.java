@@ -54,7 +54,7 @@ abstract sealed class RunLoop permits TestLoop, CheckLoop {
     /// @return as [#onEnd]
     final long end(int code, boolean hasTimedOut) {
         isRunning = false;
-        Kronos.observe(new TestEnded(run, code, hasTimedOut, ""));
+        Kronos.observe(new TestEnded(run, code, hasTimedOut, "", ""));
         long factor = onEnd(code == 0);
         onRunEnded.run();
         return factor;

@@ -111,7 +111,9 @@ class JavaProcessTest {
         var run = run(Tidy.class).during(2000, 3000, new GracefulStop(HERE)).until(3500);
         assertThat(run.lines(List.of(Printed.class, ProgramExited.class, NodeStopped.class)))
                 .containsExactly(
-                        "2250 tidy", "2250 ProgramExited[code=143]", "2250 NodeStopped[node=n1]");
+                        "2250 tidy",
+                        "2250 ProgramExited[code=143, requested=true, completed=false, unhealthy=]",
+                        "2250 NodeStopped[node=n1]");
     }
 
     @Test
@@ -120,7 +122,7 @@ class JavaProcessTest {
         assertThat(run.lines(List.of(ProgramStarted.class, ProgramExited.class)))
                 .containsExactly(
                         "0 ProgramStarted[start=1]",
-                        "2250 ProgramExited[code=143]",
+                        "2250 ProgramExited[code=143, requested=true, completed=false, unhealthy=]",
                         "2250 ProgramStarted[start=2]");
     }
 

@@ -4,9 +4,10 @@ import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.Trace;
-import io.faultline.model.fault.Strength;
+import io.faultline.model.fault.FaultProvedSignificant;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultInjected.Strength;
 import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.model.observation.Observed.HandlersMet;
 import io.faultline.model.observation.Observed.HandlersParted;
@@ -61,8 +62,7 @@ public final class NegligibleFaults {
     /// Finds those of a run that is over.
     public NegligibleFaults(Trace trace) {
         this.trace = trace;
-        var rated = Annotation.in(trace, Strength.class);
-        if (rated.isEmpty()) {
+        if (!trace.has(FaultInjected.class)) {
             return;
         }
         for (var entry : trace.only(FaultTookEffect.class, FaultHealed.class)) {
@@ -73,15 +73,22 @@ public final class NegligibleFaults {
             }
         }
         trace.only(GROUND_TRUTH).forEach(entry -> truths.add(entry.index()));
-        for (var it : rated) {
-            if (it.entry().what() instanceof FaultInjected fault) {
-                examine(it.entry(), InjectionId.of(fault), it.value());
+        var proved = trace.all(FaultProvedSignificant.class).toList();
+        for (var entry : trace.only(FaultInjected.class)) {
+            var fault = (FaultInjected) entry.what();
+            if (fault.strength() != Strength.UNRATED) {
+                examine(
+                        entry,
+                        InjectionId.of(fault),
+                        fault.strength() == Strength.NEGLIGIBLE
+                                && !proved.contains(
+                                        new FaultProvedSignificant(
+                                                fault.fault(), fault.occurrence())));
             }
         }
     }
 
-    private void examine(Trace.Entry begin, InjectionId id, Strength strength) {
-        boolean isNegligible = strength == Strength.NEGLIGIBLE;
+    private void examine(Trace.Entry begin, InjectionId id, boolean isNegligible) {
         if (!isNegligible && effects.containsKey(id)) {
             return;
         }

@@ -1,10 +1,8 @@
 package io.faultline.report.diagnosis;
 
-import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.model.fault.FaultTarget;
 import io.faultline.model.fault.ImpactCategory;
 import io.faultline.model.observation.MemberObserved.SelfStopped;
 import io.faultline.model.observation.Observed.ActionTaken;
@@ -117,8 +115,10 @@ final class Disturbances {
             course.on(kind).then((at, _) -> trace(at));
         }
         course.read();
-        for (var it : Annotation.in(trace, FaultTarget.NetworkPartition.class)) {
-            causeOf(it.entry()).ifPresent(fault -> fault.cutsLinks = true);
+        for (var entry : trace.only(FaultInjected.class)) {
+            if (((FaultInjected) entry.what()).scope() == FaultInjected.Scope.PARTITION) {
+                causeOf(entry).ifPresent(fault -> fault.cutsLinks = true);
+            }
         }
     }
 

@@ -1,6 +1,5 @@
 package io.faultline.report.mechanism;
 
-import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
@@ -27,7 +26,11 @@ record HastyRestart(ModelRun run) {
         }
         int needed = run.protocol().quorum().needed(total);
         for (var fault : run.faults()) {
-            if (Annotation.at(run.trace(), fault.entry(), RestartProgress.class).isEmpty()) {
+            if (run.trace()
+                    .all(RestartProgress.class)
+                    .noneMatch(it ->
+                            it.fault() == fault.injection().fault()
+                                    && it.occurrence() == fault.injection().occurrence())) {
                 continue;
             }
             var unready = notAwaited(fault, loss);

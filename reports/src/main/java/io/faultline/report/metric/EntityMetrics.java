@@ -1,6 +1,5 @@
 package io.faultline.report.metric;
 
-import io.faultline.kernel.Annotation;
 import io.faultline.model.Kind;
 import io.faultline.model.observation.EntityObserved.DurationMeasured;
 import io.faultline.model.observation.EntityObserved.MessageReceived;
@@ -95,9 +94,6 @@ public enum EntityMetrics implements Metric {
     }
 
     private static void readMethodLatencies(Sieve sieve, ObjLongConsumer<String> add) {
-        var timedOut = new HashMap<Integer, String>(); // looked up, never iterated
-        Annotation.in(sieve.trace(), RpcTimedOut.MessageType.class)
-                .forEach(it -> timedOut.put(it.entry().index(), it.value().name()));
         // A message goes by its type, unless its method is asked for.
         var asked = sieve.value(Tag.METHOD).orElse("");
         BiFunction<String, Optional<String>, String> name =
@@ -119,7 +115,8 @@ public enum EntityMetrics implements Metric {
                             add.accept(
                                     name.apply(
                                             it.method(),
-                                            Optional.ofNullable(timedOut.get(entry.index()))),
+                                            Optional.of(it.messageType())
+                                                    .filter(type -> !type.isEmpty())),
                                     it.latency().toNanos());
 
                     default -> {}

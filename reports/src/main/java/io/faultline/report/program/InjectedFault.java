@@ -129,7 +129,7 @@ final class InjectedFault {
     /// For example `crash of server`.
     String summary() {
         return Excerpts.truncateLine(
-                FaultDirection.kindWithDirection(fault)
+                fault.kindWithDirection()
                         + (hosts.isEmpty() ? "" : " of " + Excerpts.abbreviatedList(hosts))
                         + partitionSides.map(it -> " (" + it + ")").orElse(""));
     }

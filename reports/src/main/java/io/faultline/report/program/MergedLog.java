@@ -6,7 +6,6 @@ import static io.faultline.report.text.LogLevel.WARN;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.history.RequestedExit;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
@@ -59,7 +58,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /// Streams the merged log of a run: the output of all programs, interleaved in time order with
@@ -160,11 +158,8 @@ public final class MergedLog {
         private final Map<InjectionId, InjectedFault> faults =
                 new HashMap<>(); // looked up, never iterated
 
-        private final Set<Integer> requestedExits;
-
         ReportLines(ProgramRun run) {
             this.run = run;
-            requestedExits = RequestedExit.in(run.trace());
         }
 
         LogLine toLogLine(Trace.Entry entry) {
@@ -182,8 +177,6 @@ public final class MergedLog {
                     yield eventLine(
                             entry, INFO, fault.numberedLabel() + " ends: " + fault.summary());
                 }
-                case ProgramExited(int code) when requestedExits.contains(entry.index()) ->
-                        eventLine(entry, INFO, "exited with code " + code);
                 case ProgramObserved it -> programEventLine(entry, it);
                 case ConnectionFailed it -> eventLine(entry, WARN, describe(it));
                 case ConnectionDisrupted it -> eventLine(entry, INFO, describe(it));
@@ -234,8 +227,11 @@ public final class MergedLog {
         return switch (what) {
             case ProgramStarted(int start) ->
                     eventLine(entry, INFO, start == 1 ? "started" : RESTARTED);
-            case ProgramExited(int code) ->
-                    eventLine(entry, code == 0 ? INFO : ERROR, "exited with code " + code);
+            case ProgramExited it ->
+                    eventLine(
+                            entry,
+                            it.code() == 0 || it.isPlanned() ? INFO : ERROR,
+                            "exited with code " + it.code());
             case TestStarted it ->
                     eventLine(entry, INFO, "began " + runLabel(it.run(), it.command()));
             case TestEnded it ->

@@ -42,6 +42,7 @@ import io.faultline.model.observation.Observed.Resumed;
 import io.faultline.model.observation.ViewObserved.ViewInstalled;
 import io.faultline.report.Phases;
 import io.faultline.report.Result;
+import io.faultline.report.Results;
 import io.faultline.report.TraceBuilder;
 import io.faultline.report.TraceBuilder.Moment;
 import io.faultline.report.diagnosis.Finding;
@@ -451,7 +452,7 @@ class HealthMapTest {
 
     private Result result() {
         var observed = trace.build();
-        return new Result(
+        return Results.of(
                 "mapped",
                 1,
                 "0".repeat(64),

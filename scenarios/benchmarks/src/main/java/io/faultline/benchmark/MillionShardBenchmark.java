@@ -41,19 +41,19 @@ public final class MillionShardBenchmark {
         var run =
                 Run.of(
                         scenario,
-                        "benchmark",
-                        "benchmark",
-                        new Run.Watcher() {
-                            @Override
-                            public void runs(SimulationHandle simulation) {
-                                printStageTime("set up");
-                            }
+                        new Run.Options("benchmark", "benchmark")
+                                .watchedBy(
+                                        new Run.Watcher() {
+                                            @Override
+                                            public void runs(SimulationHandle simulation) {
+                                                printStageTime("set up");
+                                            }
 
-                            @Override
-                            public void judges() {
-                                printStageTime("run");
-                            }
-                        });
+                                            @Override
+                                            public void judges() {
+                                                printStageTime("run");
+                                            }
+                                        }));
         printStageTime("judged");
         var result = run.result();
         if (result.verdict().answer() != Answer.HELD) {

@@ -1,12 +1,10 @@
 package io.faultline.scenario.campaign;
 
 import io.faultline.scenario.Judge;
-import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.StepSwarm;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
@@ -17,7 +15,6 @@ import io.faultline.scenario.format.YamlReader;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -38,20 +35,11 @@ public final class PlanNormalizer {
 
     /// Normalizes the plan of a sweep or an estimate, which has one cell per line.
     public static String normalizeSweep(String text) {
-        return text.lines().map(it -> normalizeCell(it, false)).collect(Collectors.joining("\n"));
+        return text.lines().map(PlanNormalizer::normalizeCell).collect(Collectors.joining("\n"));
     }
 
-    /// The same for a sweep whose entities had only timed faults.
-    public static String normalizeTimedSweep(String text) {
-        return text.lines().map(it -> normalizeCell(it, true)).collect(Collectors.joining("\n"));
-    }
-
-    private static String normalizeCell(String line, boolean isTimed) {
+    private static String normalizeCell(String line) {
         var cell = new LinkedHashMap<>(Fields.read(line).values());
-        if (isTimed) {
-            cell.computeIfPresent("scenario", (_, scenario) -> withTimedSwarm(scenario.toString()));
-            cell.remove("replay"); // The command now needs one more setting.
-        }
         cell.computeIfPresent("scenario", (_, scenario) -> normalizeForRuns(scenario.toString()));
         cell.remove("skipped"); // an error message, whose wording differs between releases
         return OVERRIDE_PATH_PATTERN
@@ -70,16 +58,6 @@ public final class PlanNormalizer {
     /// Rewrites a scenario with every current setting, keeping the leading comments, which record
     /// its parameter values. An unparsable text is returned unchanged, so it equals no valid one.
     public static String withAllSettings(String scenario) {
-        return rewrite(scenario, _ -> Map.of());
-    }
-
-    /// The same for a search whose entities had only timed faults.
-    public static String withTimedSwarm(String scenario) {
-        return rewrite(scenario, StepSwarm::formerSettings);
-    }
-
-    private static String rewrite(
-            String scenario, Function<Scenario, Map<String, String>> overrides) {
         var comments =
                 scenario.lines()
                         .takeWhile(line -> line.startsWith("#"))
@@ -88,11 +66,7 @@ public final class PlanNormalizer {
         try {
             var parser = new ScenarioParser(Judge.VOCABULARY);
             var source = new Source("plan", scenario);
-            var parsed = parser.parse(source, Map.of());
-            var settings = overrides.apply(parsed);
-            return comments
-                    + ScenarioWriter.write(
-                            settings.isEmpty() ? parsed : parser.parse(source, settings));
+            return comments + ScenarioWriter.write(parser.parse(source, Map.of()));
         } catch (ScenarioException e) {
             return scenario;
         }

@@ -18,15 +18,6 @@ public record VersionStamp(List<String> versions) {
                     "(?m)^# by faultline (.*)\n"
                             + "|(?<=^\\{\"schemaVersion\":1,)\"version\":\"([^\"]*)\",");
 
-    /// The releases that name their commit, and had only timed faults for entities.
-    private static final List<String> RELEASES_WITH_TIMED_SWARM =
-            List.of(
-                    "0.1.0-SNAPSHOT+16ee1b4205b0",
-                    "0.1.0-SNAPSHOT+53b80d33de2c",
-                    "0.1.0-SNAPSHOT+5b83a76cb466",
-                    "0.1.0-SNAPSHOT+4d6bded32820",
-                    "0.1.0-SNAPSHOT+c731e0f92070");
-
     private static final String SEPARATOR = ", ";
 
     public VersionStamp {
@@ -74,12 +65,6 @@ public record VersionStamp(List<String> versions) {
     /// Whether the given version executed all runs.
     public boolean isOnlyVersion(String version) {
         return versions.equals(List.of(version));
-    }
-
-    /// Whether a release that had only timed faults for entities has executed some of the runs. The
-    /// later runs of its search keep such faults.
-    public boolean includeTimedSwarm() {
-        return versions.stream().anyMatch(RELEASES_WITH_TIMED_SWARM::contains);
     }
 
     /// Names the versions in a sentence.

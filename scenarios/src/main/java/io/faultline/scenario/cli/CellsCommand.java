@@ -76,9 +76,7 @@ abstract class CellsCommand implements Callable<Integer> {
                 throws IOException;
     }
 
-    final Scenario scenario(CampaignDirectory.Kind kind, SeedShardOptions shards)
-            throws IOException {
-        source.keepSwarmOf(shards.storedDirectories(campaigns), kind);
+    final Scenario scenario() {
         return source.read();
     }
 

@@ -74,8 +74,7 @@ final class HelpCommand implements Callable<Integer> {
         var command = findCommand(commands);
         command.ifPresent(it -> it.usage(out));
         var name = String.join(" ", words);
-        var found = new ArrayList<>(findTopic(name));
-        FormerTopics.currentName(name).map(this::findTopic).ifPresent(found::addAll);
+        var found = findTopic(name);
         if (command.isEmpty() && found.isEmpty()) {
             throw new UsageException(unknownTopicMessage(name, commands));
         }
@@ -84,7 +83,7 @@ final class HelpCommand implements Callable<Integer> {
         }
         found.forEach(this::print);
         if (command.isEmpty() && findPage(name).isEmpty()) {
-            printList("Related topics", relatedTopics(FormerTopics.currentName(name).orElse(name)));
+            printList("Related topics", relatedTopics(name));
             printList("Scenarios that show such a failure", Catalogue.load().demonstrating(name));
         }
         return Exit.OK;

@@ -159,7 +159,10 @@ final class LogsCommand implements Callable<Integer> {
         Run run;
         try (var watch =
                 new Watch(meant.scenario().phases().end(), err, progress.progressStyle())) {
-            run = Run.of(meant.scenario(), meant.command(), Version.text(), watch);
+            run =
+                    Run.of(
+                            meant.scenario(),
+                            new Run.Options(meant.command(), Version.text()).watchedBy(watch));
             watch.silence();
             if (watch.isInterrupted()) {
                 return Exit.INTERRUPTED;

@@ -113,8 +113,14 @@ final class RunCommand implements Callable<Integer> {
             var judged =
                     BaselineFailure.withBaselineNote(
                             read.withSeed(scenario.seed()),
-                            Run.of(scenario, replay, Version.text(), watch),
-                            calm -> Run.of(calm, replay, Version.text(), watch));
+                            Run.of(
+                                    scenario,
+                                    new Run.Options(replay, Version.text()).watchedBy(watch)),
+                            calm ->
+                                    Run.of(
+                                            calm,
+                                            new Run.Options(replay, Version.text())
+                                                    .watchedBy(watch)));
             var run = new Run(conclude(judged, watch), judged.remains());
             watch.writes();
             if (!json) {

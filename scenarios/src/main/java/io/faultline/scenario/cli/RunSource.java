@@ -5,7 +5,6 @@ import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
-import io.faultline.scenario.StepSwarm;
 import io.faultline.scenario.index.ResultsIndex;
 import io.faultline.scenario.shrink.ShrinkReport;
 import io.faultline.scenario.store.BuildManifest;
@@ -25,7 +24,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -162,9 +160,7 @@ final class RunSource {
         }
         source.startWith(run.settings());
         var parsed = source.written(run.source(), Map.of());
-        if (run.madeBy().includeTimedSwarm()) {
-            parsed = withTimedSwarm(run, parsed);
-        }
+
         var scenario = parsed.scenario().withSeed(run.seed());
         var changes = changes(run, scenario);
         changes.ifPresent(
@@ -175,19 +171,6 @@ final class RunSource {
                 Optional.of(run).filter(_ -> !source.isChanged()),
                 "./faultline run " + source.arguments(run.scenario().toString(), Map.of()),
                 changes.isPresent());
-    }
-
-    /// A search that was begun with timed faults gives them to the seeds that `--resume` adds, too,
-    /// although its stored scenario does not say so.
-    private ParsedScenario withTimedSwarm(Recorded run, ParsedScenario stored) {
-        var timed = StepSwarm.formerSettings(stored.scenario());
-        if (timed.isEmpty()) {
-            return stored;
-        }
-        var settings = new LinkedHashMap<>(run.settings());
-        settings.putAll(timed);
-        source.startWith(settings);
-        return source.written(run.source(), Map.of());
     }
 
     private static Optional<String> changes(Recorded run, Scenario scenario) {

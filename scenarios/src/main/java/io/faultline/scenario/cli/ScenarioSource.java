@@ -7,9 +7,7 @@ import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.StepSwarm;
 import io.faultline.scenario.program.ClassPath;
-import io.faultline.scenario.store.CampaignDirectory;
 
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,7 +17,6 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -115,18 +112,6 @@ final class ScenarioSource {
     /// Applies the settings of a recorded run before those of the command line.
     void startWith(Map<String, String> settings) {
         recorded = settings;
-    }
-
-    /// A campaign of entities that was begun with timed faults continues with them.
-    ///
-    /// @param stored the directories that are resumed or merged
-    void keepSwarmOf(List<Path> stored, CampaignDirectory.Kind kind) throws IOException {
-        for (var path : stored) {
-            if (new CampaignDirectory(path, kind).versionStamp().includeTimedSwarm()) {
-                startWith(StepSwarm.formerSettings(read()));
-                return;
-            }
-        }
     }
 
     /// Reads the scenario, with what is changed in it.

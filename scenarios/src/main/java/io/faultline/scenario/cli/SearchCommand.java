@@ -6,7 +6,6 @@ import io.faultline.report.WholeFile;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
@@ -189,7 +188,7 @@ final class SearchCommand implements Callable<Integer> {
         if (shrinkBudget != null && !shrink) {
             throw new UsageException("--shrink-budget requires --shrink");
         }
-        var written = scenarioToSearch();
+        var written = source.written();
         var scenario = written.scenario();
         if (guided && !GuidedPlanner.appliesTo(scenario)) {
             throw new UsageException(
@@ -227,36 +226,11 @@ final class SearchCommand implements Callable<Integer> {
         }
     }
 
-    /// The requested scenario, unless an [EarlierComposeSearch] is resumed.
-    private ParsedScenario scenarioToSearch() throws IOException {
-        source.keepSwarmOf(shards.storedDirectories(campaigns), CampaignDirectory.Kind.SEARCH);
-        var written = source.written();
-        var adapted =
-                campaigns
-                        .resumedDirectory()
-                        .flatMap(it -> EarlierComposeSearch.adapt(written.scenario(), it));
-        if (adapted.isPresent()) {
-            spec.commandLine()
-                    .getErr()
-                    .println(
-                            "faultline: an earlier version began this search, so it keeps its"
-                                + " stored programs; changes to them or to the Compose files need a"
-                                + " new search");
-        }
-        return adapted.orElse(written);
-    }
-
-    /// A search that was begun without episodes continues without them.
-    private Strategy strategy(Scenario scenario) throws IOException {
+    private Strategy strategy(Scenario scenario) {
         if (!guided) {
             return Strategy.RANDOM;
         }
-        for (var stored : shards.storedDirectories(campaigns)) {
-            if (new CampaignDirectory(stored, CampaignDirectory.Kind.SEARCH)
-                    .hasHeader(Strategy.COVERAGE.header(seeds()))) {
-                return Strategy.COVERAGE;
-            }
-        }
+
         return scenario.system() instanceof Programs ? Strategy.EPISODES : Strategy.COVERAGE;
     }
 

@@ -60,7 +60,7 @@ final class SweepCommand extends CellsCommand {
 
     @Override
     public Integer call() throws IOException {
-        var scenario = scenario(CampaignDirectory.Kind.SWEEP, shards);
+        var scenario = scenario();
         var cells = cells(scenario, parseAxes(vary), repeat);
         if (cells.isEmpty()) {
             return Exit.INVALID_SCENARIO;

@@ -175,7 +175,7 @@ final class TuneCommand extends CellsCommand {
 
     @Override
     public Integer call() throws IOException {
-        var scenario = scenario(CampaignDirectory.Kind.TUNE, new SeedShardOptions());
+        var scenario = scenario();
         boolean statesBeliefs = scenario.entities().filter(Entities::statesBeliefs).isPresent();
         var defaults =
                 switch (MetricScope.of(scenario)) {

@@ -1,9 +1,7 @@
 package io.faultline.scenario.client;
 
 import io.faultline.driver.IdFormat;
-import io.faultline.jdk.GuestReport.ClientStatus;
 import io.faultline.jdk.GuestReport.Status;
-import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.RemainingKeys;
@@ -11,6 +9,7 @@ import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.ClientReadiness;
+import io.faultline.model.runtime.ClientReported;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -206,9 +205,9 @@ public record Clients(
 
     private Optional<SimTime> allReadyTime(Trace trace) {
         var times = new HashMap<String, SimTime>(); // only its maximum is used
-        for (var report : Annotation.in(trace, ClientStatus.class)) {
-            if (report.value().status() == Status.READY) {
-                times.putIfAbsent(report.entry().actor(), report.entry().time());
+        for (var report : trace.only(ClientReported.class)) {
+            if (((ClientReported) report.what()).status() == Status.READY) {
+                times.putIfAbsent(report.actor(), report.time());
             }
         }
         for (var entry : trace.only(ClientReadiness.class)) {

@@ -121,7 +121,7 @@ public final class CrashLoop {
                     currentAttempt(host).exception = Optional.of(thrown.exception());
             case ConnectionFailed failed ->
                     currentAttempt(failed.node().name()).countsTowardsLoop = false;
-            case ProgramExited(int code) -> {
+            case ProgramExited(int code, _, _, _) -> {
                 if (!recordExit(host, code)) {
                     return false;
                 }

@@ -88,7 +88,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             if (entry.what() instanceof ProgramObserved seen) {
                 return ProgramCauses.describe(entry.actor(), seen);
             }
-            return wording.or(() -> ObservationText.of(entry.what()))
+            return wording.or(() -> Narration.of(entry.what()).map(Narration::text))
                     .orElseGet(() ->
                             switch (entry.what()) {
                                 case OperationCompleted(var partition, var latency) ->

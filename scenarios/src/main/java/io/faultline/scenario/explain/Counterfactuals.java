@@ -13,6 +13,7 @@ import io.faultline.model.observation.Observed.ActionTaken;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.RequestObserved.RequestRepeated;
 import io.faultline.model.recovery.Prevention;
+import io.faultline.report.Narration;
 import io.faultline.report.diagnosis.Cascade.Spread;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.LastFault;
@@ -106,7 +107,7 @@ final class Counterfactuals {
     private record Planned(
             What what, int number, String text, List<PartitionId> targets, Trace.Entry entry) {
         static Optional<Planned> of(Trace.Entry entry, List<PlannedFault> faults) {
-            var text = ObservationText.of(entry.what()).orElse("");
+            var text = Narration.of(entry.what()).map(Narration::text).orElse("");
             return switch (entry.what()) {
                 case FaultInjected injected ->
                         Optional.of(

@@ -1,6 +1,7 @@
 package io.faultline.scenario.explain;
 
 import io.faultline.kernel.Trace;
+import io.faultline.report.Narration;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.program.Evidence;
 import io.faultline.report.program.EvidenceText;
@@ -316,7 +317,9 @@ public record ExplainReport(Explanation explanation, Advice advice, String repla
     }
 
     private static String sentence(Trace.Entry entry) {
-        return ObservationText.of(entry.what()).orElseGet(() -> entry.what().toString());
+        return Narration.of(entry.what())
+                .map(Narration::text)
+                .orElseGet(() -> entry.what().toString());
     }
 
     /// It for programs.

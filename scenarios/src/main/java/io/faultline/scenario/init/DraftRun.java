@@ -1,10 +1,9 @@
 package io.faultline.scenario.init;
 
-import io.faultline.jdk.GuestReport.ClientStatus;
 import io.faultline.jdk.GuestReport.Status;
-import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Trace;
+import io.faultline.model.runtime.ClientReported;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.verdict.Answer;
@@ -145,7 +144,11 @@ final class DraftRun {
         var isLate =
                 new CompletableFuture<Boolean>()
                         .completeOnTimeout(true, TIME_LIMIT.toSeconds(), TimeUnit.SECONDS);
-        var run = Run.of(scenario, "", "", simulation -> isLate.thenRun(simulation::interrupt));
+        var run =
+                Run.of(
+                        scenario,
+                        new Run.Options("", "")
+                                .watchedBy(simulation -> isLate.thenRun(simulation::interrupt)));
         isLate.cancel(false);
         return run;
     }
@@ -201,16 +204,18 @@ final class DraftRun {
     /// Runs a scenario, and reports now and then which hosts are still starting.
     static Run runWithProgress(Scenario scenario, Consumer<String> progress) {
         try (var reporter = new StartupReporter(progress)) {
-            return Run.of(scenario, "", "", reporter::watch);
+            return Run.of(scenario, new Run.Options("", "").watchedBy(reporter::watch));
         }
     }
 
     /// The clients that have written an id and found it in their list.
     List<ClientDraft> readyClients() {
         var names =
-                Annotation.in(run.result().trace(), ClientStatus.class).stream()
-                        .filter(it -> it.value().status() == Status.READY)
-                        .map(it -> it.entry().actor())
+                run.result().trace().stream()
+                        .filter(it ->
+                                it.what() instanceof ClientReported report
+                                        && report.status() == Status.READY)
+                        .map(Trace.Entry::actor)
                         .toList();
         return clients.keySet().stream().filter(names::contains).map(clients::get).toList();
     }

@@ -40,7 +40,11 @@ public record SeedCost(Duration time, String description) {
                 new CompletableFuture<Boolean>()
                         .completeOnTimeout(true, LIMIT_SECONDS, TimeUnit.SECONDS);
         long start = System.nanoTime();
-        var run = Run.of(scenario, "", "", simulation -> isLate.thenRun(simulation::interrupt));
+        var run =
+                Run.of(
+                        scenario,
+                        new Run.Options("", "")
+                                .watchedBy(simulation -> isLate.thenRun(simulation::interrupt)));
         var time = Duration.ofNanos(System.nanoTime() - start);
         if (!isLate.cancel(false)) {
             // The rest of the run is unknown, so one seed may use up the budget.

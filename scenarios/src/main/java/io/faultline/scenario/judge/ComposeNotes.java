@@ -91,7 +91,7 @@ final class ComposeNotes {
             var failure =
                     "docker compose up would have failed at %s: the dependency %s "
                             .formatted(entry.time(), host);
-            if (entry.what() instanceof ProgramExited(int code)) {
+            if (entry.what() instanceof ProgramExited(int code, _, _, _)) {
                 if (starting.remove(host)
                         || !programs.restartsProgramOn(host, code)
                                 && jobs.remove(host)

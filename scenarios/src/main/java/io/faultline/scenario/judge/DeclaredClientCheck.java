@@ -1,10 +1,10 @@
 package io.faultline.scenario.judge;
 
-import io.faultline.jdk.GuestReport.ClientStatus;
 import io.faultline.jdk.GuestReport.Status;
-import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.runtime.ClientReported;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.text.Printable;
@@ -36,9 +36,11 @@ final class DeclaredClientCheck {
     private final ClientHistory history;
 
     // Looked up, never iterated.
-    private final Map<String, Map<Status, Annotation<ClientStatus>>> latestReports =
-            new HashMap<>();
+    private final Map<String, Map<Status, Report>> latestReports = new HashMap<>();
     private final RunTimeline timeline;
+    private final Trace trace;
+
+    private record Report(Trace.Entry entry, String reason) {}
 
     DeclaredClientCheck(
             Clients clients,
@@ -50,9 +52,13 @@ final class DeclaredClientCheck {
         this.system = system;
         this.history = history;
         clients.names().forEach(name -> latestReports.put(name, new EnumMap<>(Status.class)));
-        for (var report : Annotation.in(trace, ClientStatus.class)) {
-            latestReports.get(report.entry().actor()).put(report.value().status(), report);
+        for (var entry : trace.only(ClientReported.class)) {
+            var report = (ClientReported) entry.what();
+            latestReports
+                    .get(entry.actor())
+                    .put(report.status(), new Report(entry, report.reason()));
         }
+        this.trace = trace;
         this.timeline = timeline;
     }
 
@@ -150,8 +156,7 @@ final class DeclaredClientCheck {
             CheckKind check, String client, String problem, Status failure, String remedy) {
         var last = Optional.ofNullable(latestReports.get(client).get(failure));
         var reason =
-                last.map(it -> it.value().reason())
-                        .orElse("it was down, or still waiting for a response");
+                last.map(Report::reason).orElse("it was down, or still waiting for a response");
         var exited = describeExitedServers(client);
         return new Judgement(
                         check.idWithoutKey(),
@@ -161,7 +166,7 @@ final class DeclaredClientCheck {
                                 + (exited.isEmpty()
                                         ? remedy
                                         : "; " + exited + restartAdvice(client)),
-                        last.map(it -> OptionalInt.of(it.entry().index()))
+                        last.map(it -> OptionalInt.of(Printed.before(it.entry(), trace).index()))
                                 .orElse(OptionalInt.empty()))
                 .about(Stream.concat(Stream.of(client), serverHostsOf(client)).toList());
     }

@@ -1,6 +1,5 @@
 package io.faultline.scenario.judge;
 
-import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
@@ -79,10 +78,10 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> omittedFaults, T
     }
 
     private String explainNoEffect(int position, Trace.Entry entry) {
-        return Annotation.in(trace, PreventedFault.class).stream()
-                .filter(it -> it.value().fault() == position)
+        return trace.all(PreventedFault.class)
+                .filter(it -> it.fault() == position)
                 .findFirst()
-                .map(it -> "was prevented: " + it.value().reason())
+                .map(it -> "was prevented: " + it.reason())
                 .orElse(
                         "fired at %s, but found no target that it could affect"
                                         .formatted(entry.time())

@@ -2,10 +2,10 @@ package io.faultline.scenario.judge;
 
 import static io.faultline.scenario.judge.StallDescriptions.formatInstant;
 
-import io.faultline.jdk.GuestReport.QueryResult;
-import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.runtime.QueryChecked;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.FaultPeriod;
@@ -75,20 +75,22 @@ record SettledStateCheck(String name, StateCheck check, String host, FinishedRun
                 .orElseGet(() -> inconclusive("its query did not finish; see hosts/" + host + "/"));
     }
 
-    private Optional<Annotation<QueryResult>> queryResultOf(TestRun latest) {
-        return Annotation.in(run.trace(), QueryResult.class).stream()
-                .filter(it -> it.entry().actor().equals(host) && it.value().check().equals(name))
-                .filter(it -> it.entry().index() > latest.start().index())
-                .findFirst();
+    private Optional<Trace.Entry> queryResultOf(TestRun latest) {
+        for (var entry : run.trace().from(latest.start().index(), QueryChecked.class::equals)) {
+            if (entry.actor().equals(host) && ((QueryChecked) entry.what()).check().equals(name)) {
+                return Optional.of(entry);
+            }
+        }
+        return Optional.empty();
     }
 
-    private Judgement judgeQuery(Annotation<QueryResult> report, List<TestRun> runs) {
-        var result = report.value();
-        if (result.error().isPresent()) {
-            return inconclusive(result.error().get().replace('\n', ' '));
+    private Judgement judgeQuery(Trace.Entry report, List<TestRun> runs) {
+        var result = (QueryChecked) report.what();
+        if (!result.error().isEmpty()) {
+            return inconclusive(result.error().replace('\n', ' '));
         }
         if (result.rows().isEmpty()) {
-            return held("no rows", report.entry().time().nanos());
+            return held("no rows", report.time().nanos());
         }
         return failed(
                 "its query returns %s%s: %s"
@@ -97,7 +99,7 @@ record SettledStateCheck(String name, StateCheck check, String host, FinishedRun
                                 Quantity.count(result.rows().size(), "row"),
                                 Printable.truncate(
                                         String.join(", ", result.rows()), MAX_ROWS_LENGTH)),
-                report.entry(),
+                Printed.before(report, run.trace()),
                 runs);
     }
 

@@ -6,7 +6,7 @@ import io.faultline.model.observation.ProgramObserved.TestEnded;
 import io.faultline.model.observation.ProgramObserved.TestInterrupted;
 import io.faultline.model.observation.ProgramObserved.TestStarted;
 import io.faultline.model.runtime.template.CommandKind;
-import io.faultline.model.runtime.template.CommandRun.Failure;
+import io.faultline.model.runtime.template.CommandRun.LastOutput;
 import io.faultline.model.runtime.template.TemplateStatus.Stage;
 import io.faultline.model.runtime.template.TestCommand;
 import io.faultline.report.text.Printable;
@@ -22,17 +22,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
+import java.util.stream.StreamSupport;
 
 /// Judges the runs of one test command, on all hosts: none may fail, and one must pass. A run that
 /// was cut off has no outcome, so one that started after it must pass.
 final class TestCommandRuns {
     private final TestCommand command;
     private final CheckId check;
+    private final Trace trace;
     private final long started;
     private final long passed;
     private final long interrupted;
     private final boolean hasLastRunPassed;
-    private final List<Annotation<Failure>> failures;
+    private final List<Trace.Entry> failures;
 
     TestCommandRuns(TestCommand command, Trace trace) {
         this.command = command;
@@ -58,18 +60,17 @@ final class TestCommandRuns {
                                         && it.run() == lastStarted
                                         && it.code() == 0);
         failures =
-                Annotation.in(trace, Failure.class).stream()
-                        .filter(it ->
-                                it.entry().what() instanceof TestEnded end
-                                        && end.command().equals(name))
+                StreamSupport.stream(trace.only(TestEnded.class).spliterator(), false)
+                        .filter(it -> ending(it).code() != 0 && ending(it).command().equals(name))
                         .toList();
+        this.trace = trace;
     }
 
     Judgement judge(Stage stage) {
-        return firstFailure(it -> !ending(it).timedOut() && it.value().startError().isEmpty())
+        return firstFailure(it -> !ending(it).timedOut() && ending(it).startError().isEmpty())
                 .map(this::violation)
                 .or(() ->
-                        firstFailure(it -> it.value().startError().isPresent())
+                        firstFailure(it -> !ending(it).startError().isEmpty())
                                 .map(this::notExecutable))
                 .or(() -> firstFailure(it -> ending(it).timedOut()).map(this::timeout))
                 .orElseGet(() -> hasLastRunPassed ? held() : inconclusive(describeAbsence(stage)));
@@ -79,16 +80,18 @@ final class TestCommandRuns {
         return failures.stream().anyMatch(it -> ending(it).timedOut());
     }
 
-    private Optional<Annotation<Failure>> firstFailure(Predicate<Annotation<Failure>> condition) {
+    private Optional<Trace.Entry> firstFailure(Predicate<Trace.Entry> condition) {
         return failures.stream().filter(condition).findFirst();
     }
 
-    private static TestEnded ending(Annotation<Failure> failure) {
-        return (TestEnded) failure.entry().what();
+    private static TestEnded ending(Trace.Entry failure) {
+        return (TestEnded) failure.what();
     }
 
-    private static String quoteOutput(Annotation<Failure> failure) {
-        return TestRuns.quoteEnd(failure.value().lastLines().reversed().stream());
+    private String quoteOutput(Trace.Entry failure) {
+        return TestRuns.quoteEnd(
+                Annotation.at(trace, failure.index(), LastOutput.class).stream()
+                        .flatMap(it -> it.lines().reversed().stream()));
     }
 
     private Judgement held() {
@@ -103,36 +106,36 @@ final class TestCommandRuns {
                 Watched.throughout(passed, "run"));
     }
 
-    private Judgement violation(Annotation<Failure> failure) {
-        var end = failure.entry();
+    private Judgement violation(Trace.Entry failure) {
         var summary =
                 "%s exited with code %s on %s at %s"
-                        .formatted(command.file(), ending(failure).code(), end.actor(), end.time());
+                        .formatted(
+                                command.file(),
+                                ending(failure).code(),
+                                failure.actor(),
+                                failure.time());
         return new Judgement(
                         check,
                         Concern.SAFETY,
                         Answer.VIOLATED,
                         summary + "; " + quoteOutput(failure),
-                        OptionalInt.of(end.index()))
-                .about(List.of(end.actor()))
+                        OptionalInt.of(failure.index()))
+                .about(List.of(failure.actor()))
                 .withSummary(summary);
     }
 
-    private Judgement notExecutable(Annotation<Failure> failure) {
+    private Judgement notExecutable(Trace.Entry failure) {
         return inconclusive(
                 "%s cannot execute it: %s; it needs chmod +x, and a script needs a #! line with an installed interpreter"
-                        .formatted(
-                                failure.entry().actor(),
-                                failure.value().startError().orElseThrow()));
+                        .formatted(failure.actor(), ending(failure).startError()));
     }
 
     /// A driver without timeouts may wait for ever for a server that has lost power, so
     /// `--allow-vacuous` accepts that. The other commands have met no fault.
-    private Judgement timeout(Annotation<Failure> failure) {
-        var end = failure.entry();
+    private Judgement timeout(Trace.Entry failure) {
         var summary =
                 "%s was still running on %s at %s, and was killed"
-                        .formatted(command.file(), end.actor(), end.time());
+                        .formatted(command.file(), failure.actor(), failure.time());
         boolean isWorkload = command.kind().isWorkload();
         return new Judgement(
                         check,
@@ -143,7 +146,7 @@ final class TestCommandRuns {
                                         summary,
                                         isWorkload ? ", or lengthen the phases" : "",
                                         quoteOutput(failure)))
-                .about(List.of(end.actor()))
+                .about(List.of(failure.actor()))
                 .withSummary(summary);
     }
 

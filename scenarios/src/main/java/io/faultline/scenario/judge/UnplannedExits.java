@@ -1,11 +1,10 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Trace;
-import io.faultline.model.history.HealthRestart;
-import io.faultline.model.history.RequestedExit;
 import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
 import io.faultline.report.diagnosis.FailureChain;
 import io.faultline.report.diagnosis.FutileRecovery;
 import io.faultline.report.text.Printable;
@@ -14,7 +13,6 @@ import io.faultline.scenario.Judge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /// Finds the exits and fatal signals that no fault asked for. An exit with code 0 counts only for a
@@ -26,15 +24,11 @@ final class UnplannedExits {
 
     private final FinishedRun run;
     private final ExitCauses causes = new ExitCauses();
-    private final Set<Integer> requestedExitIndexes;
-    private final Map<Integer, String> healthRestartsByIndex;
     private final Set<String> servers;
     private final List<ProgramFinding> findings = new ArrayList<>();
 
     private UnplannedExits(FinishedRun run) {
         this.run = run;
-        requestedExitIndexes = RequestedExit.in(run.trace());
-        healthRestartsByIndex = HealthRestart.in(run.trace());
         servers = Judge.serverNames(run.scenario());
     }
 
@@ -52,31 +46,24 @@ final class UnplannedExits {
     private void read(Trace.Entry entry) {
         if (entry.what() instanceof ProcessCrashed(var executable, var cause)) {
             addFinding(entry, "had a process of %s crash with %s".formatted(executable, cause));
-        } else if (healthRestartsByIndex.containsKey(entry.index())) {
+        } else if (entry.what() instanceof ProgramExited exit && !exit.unhealthy().isEmpty()) {
             var sentence =
                     "at %s: %s was stopped by its health check: %s"
-                            .formatted(
-                                    entry.time(),
-                                    entry.actor(),
-                                    healthRestartsByIndex.get(entry.index()));
+                            .formatted(entry.time(), entry.actor(), exit.unhealthy());
             findings.add(
                     new ProgramFinding(
                             entry,
-                            List.of(entry.actor(), HealthRestart.class),
+                            List.of(entry.actor(), ProgramUnhealthy.class),
                             sentence,
                             true,
                             isPartOfRestartLoopOrCascade(entry)));
-        } else if (entry.what() instanceof ProgramExited(int code)
-                && isUnplanned(entry, code)
+        } else if (entry.what() instanceof ProgramExited exit
+                && !exit.isPlanned()
+                && (exit.code() != 0 || servers.contains(entry.actor()))
                 && !isWrapperExitAfterCrash(entry)) {
-            addFinding(entry, "exited with code " + code);
+            addFinding(entry, "exited with code " + exit.code());
         }
         causes.read(entry);
-    }
-
-    private boolean isUnplanned(Trace.Entry exit, int code) {
-        return !requestedExitIndexes.contains(exit.index())
-                && (code != 0 || servers.contains(exit.actor()));
     }
 
     /// A wrapper such as `npm` or a shell exits right after its child.

@@ -46,7 +46,7 @@ public final class UnreachedServices {
                         connect(programOn(packets.from().name()), programOn(packets.to().name()));
                     }
                 }
-                case ProgramExited(int code) when code == 0 ->
+                case ProgramExited(int code, _, _, _) when code == 0 ->
                         finished.add(programOn(entry.actor()));
                 case PortOpened _ -> {
                     services.add(programOn(entry.actor()));

@@ -26,7 +26,6 @@ import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
-import io.faultline.scenario.campaign.VersionStamp;
 import io.faultline.scenario.judge.SystemJudge;
 import io.faultline.scenario.shrink.ShrinkReport;
 
@@ -563,10 +562,9 @@ public record SearchReport(
         return "    " + (finding.startsWith(name + " ") ? finding : name + ": " + finding);
     }
 
-    /// Earlier releases reran nothing in a fresh JVM.
     private String describeFreshReruns() {
         var system = plan.scenario().system();
-        if (!system.hasHosts() || VersionStamp.parse(version).versions().size() != 1) {
+        if (!system.hasHosts()) {
             return "";
         }
         if (!firstFailingSeeds().isEmpty()) {

@@ -6,7 +6,7 @@ import io.faultline.scenario.campaign.Seeds;
 public enum Strategy {
     /// Each seed draws them.
     RANDOM,
-    /// From the coverage of earlier runs. Releases up to 4d6bded also used it for programs.
+    /// From the coverage of earlier runs.
     COVERAGE,
     /// The same, mixed with runs that try each fault at each kind of call.
     EPISODES;

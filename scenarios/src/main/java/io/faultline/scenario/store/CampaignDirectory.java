@@ -81,15 +81,10 @@ public record CampaignDirectory(Path path, Kind kind) {
             return planFile;
         }
 
-        /// @param isTimed whether entities have only timed faults by default
-        private String normalisePlan(String text, boolean isTimed) {
-            if (this != SEARCH) {
-                return isTimed
-                        ? PlanNormalizer.normalizeTimedSweep(text)
-                        : PlanNormalizer.normalizeSweep(text);
-            }
-            return PlanNormalizer.normalizeForRuns(
-                    isTimed ? PlanNormalizer.withTimedSwarm(text) : text);
+        private String normalisePlan(String text) {
+            return this == SEARCH
+                    ? PlanNormalizer.normalizeForRuns(text)
+                    : PlanNormalizer.normalizeSweep(text);
         }
 
         /// Describes the first difference between a stored plan and a requested one.
@@ -137,12 +132,6 @@ public record CampaignDirectory(Path path, Kind kind) {
     /// The file that specifies the runs.
     public Path planFile() {
         return path.resolve(kind.planFile);
-    }
-
-    /// Whether a plan is stored that begins with a comment, apart from its versions.
-    public boolean hasHeader(String comment) throws IOException {
-        return Files.isRegularFile(planFile())
-                && VersionStamp.removeFrom(readPlan()).startsWith(comment);
     }
 
     /// The campaign's HTML report.
@@ -265,9 +254,8 @@ public record CampaignDirectory(Path path, Kind kind) {
         var there = ScenarioPathRewriter.toAbsolute(path, VersionStamp.removeFrom(readPlan()));
         var here = VersionStamp.removeFrom(plan);
         if (!there.equals(here)) {
-            boolean isTimed = versionStamp().includeTimedSwarm();
-            var then = kind.normalisePlan(there, isTimed);
-            var now = kind.normalisePlan(here, isTimed);
+            var then = kind.normalisePlan(there);
+            var now = kind.normalisePlan(here);
             if (!then.equals(now)) {
                 throw new IllegalArgumentException(
                         "the %s in %s has different settings: %s"

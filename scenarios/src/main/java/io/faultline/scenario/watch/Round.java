@@ -94,9 +94,8 @@ final class Round {
     private Run execute(Scenario scenario, SingleRun activity) {
         return Run.of(
                 scenario.drawn(),
-                watched.replayCommand(scenario.seed()),
-                runner.version(),
-                activity);
+                new Run.Options(watched.replayCommand(scenario.seed()), runner.version())
+                        .watchedBy(activity));
     }
 
     private static Optional<Problem> problemOf(Run run, ParsedScenario written) {

@@ -299,38 +299,4 @@ services:
                                 .stdout(1))
                 .containsExactly("-1", "1");
     }
-
-    /// Releases up to 4d6bded stored such a scenario, without `compose`.
-    @Test
-    void aSearchThatStoredOnlyProgramsResumesWithThemButNotWithOtherSettings() throws IOException {
-        var settings = "swarm: { faults: 1 }\nexpect: { eventually: [programs-up: {}] }\n";
-        var stack = stack("services: { app: { image: ./app.tar, command: [server] } }", settings);
-        var earlier =
-                Files.writeString(
-                        directory.resolve("earlier.yaml"),
-                        Files.readString(Path.of(stack.file()))
-                                .replace(
-                                        "compose: compose.yaml",
-                                        "programs: { app: { image: app.tar, command: [server] }"
-                                                + " }"));
-        var results = stack.results().toString();
-        Cli.run("search", earlier.toString(), "--seeds", "1..1", "--out", results);
-
-        var changed =
-                Cli.run(
-                        "search",
-                        stack.file(),
-                        "--set",
-                        "swarm.faults=2",
-                        "--seeds",
-                        "1..2",
-                        "--resume",
-                        results);
-        assertThat(changed.err()).contains("has different settings", "faults: 2");
-        var resumed = Cli.run("search", stack.file(), "--seeds", "1..2", "--resume", results);
-        assertThat(resumed.err()).contains("keeps its stored programs");
-        assertThat(Files.readAllLines(stack.results().resolve("runs.ndjson")))
-                .as(resumed.err())
-                .hasSize(2);
-    }
 }

@@ -176,16 +176,4 @@ class GuidedSearchTest {
                 .content()
                 .containsOnlyOnce("pause:");
     }
-
-    @Test
-    void aSearchThatWasBegunWithoutEpisodesResumesWithoutThem() throws IOException {
-        search("--guided --seeds=1..1 --jobs=1 --set=swarm.kinds=[kill] --out @out");
-        var plan = folder.resolve("out/scenario.resolved.yaml");
-        var runs = folder.resolve("out/runs.ndjson");
-        assertThat(runs).content().contains("episode: 1");
-        Files.writeString(plan, Files.readString(plan).replace(", with episodes", ""));
-        Files.writeString(runs, "");
-        search("--guided --seeds=1..2 --jobs=1 --set=swarm.kinds=[kill] --resume @out");
-        assertThat(runs).content().hasLineCount(2).doesNotContain("episode");
-    }
 }

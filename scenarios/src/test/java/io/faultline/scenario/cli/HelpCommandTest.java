@@ -2,7 +2,6 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,25 +49,6 @@ class HelpCommandTest {
         assertThat(help.code()).isZero();
         assertThat(help.out().replaceAll("\\s+", " ")).contains(sentence);
         assertThat(help.err()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "laws, built-in invariants",
-        "promises, guarantees",
-        "happenings, occurrences",
-        "observations of buckets, bucket observations",
-        "span of time, time range",
-        "step of a clock, clock step",
-        "kind of messages, message kind",
-        "interruptEvery, preemptEvery",
-        "programs.stepsTake, programs.stepTime"
-    })
-    @Tag("extended")
-    void aRenamedTopicKeepsItsFormerName(String former, String current) {
-        var help = Cli.run("help", former);
-        assertThat(help.code()).isZero();
-        assertThat(help.out()).contains(Cli.run("help", current).out());
     }
 
     @ParameterizedTest

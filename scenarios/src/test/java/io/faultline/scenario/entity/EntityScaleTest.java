@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.entity.Entity;
 import io.faultline.model.entity.NodeEntity;
-import io.faultline.model.fault.CloggedLink;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.cli.Main;
 
@@ -17,15 +16,12 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /// Large systems of entities stay within the limits of a process.
 @DisabledOnOs(OS.WINDOWS)
@@ -125,26 +121,6 @@ class EntityScaleTest {
 
         assertThat(execute(2, "300m", "run", scenario))
                 .contains("out of memory", "in EntityScaleTest.java:");
-    }
-
-    @ParameterizedTest
-    @Tag("extended")
-    @CsvSource({"100, true", "101, false"})
-    void aSwarmClogsAllLinksOnlyInASmallSystem(int members, boolean clogsAll) {
-        var scenario =
-                example("gossip")
-                        .with("members", members)
-                        .with("swarm", "{ replace: true, kinds: [clogged-link] }")
-                        .scenario();
-
-        assertThat(
-                        LongStream.rangeClosed(1, 30)
-                                .mapToObj(it -> scenario.withSeed(it).drawn().faults())
-                                .flatMap(List::stream)
-                                .map(it -> (CloggedLink) it.fault())
-                                .anyMatch(it ->
-                                        it.isTotal() && it.from().isEmpty() && it.to().isEmpty()))
-                .isEqualTo(clogsAll);
     }
 
     /// Above 100 nodes, the ground truth has one cut for all of them instead of one for each pair.

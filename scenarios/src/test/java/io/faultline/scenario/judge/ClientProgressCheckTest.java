@@ -91,7 +91,19 @@ class ClientProgressCheckTest {
 
         Story fault(String kind, double from) {
             int number = FAULT_KINDS.indexOf(kind);
-            at(from, "faults", new FaultInjected(number, kind, "", List.of(), ++faults));
+            at(
+                    from,
+                    "faults",
+                    new FaultInjected(
+                            number,
+                            kind,
+                            "",
+                            List.of(),
+                            ++faults,
+                            "",
+                            FaultInjected.Scope.UNKNOWN,
+                            List.of(),
+                            FaultInjected.Strength.UNRATED));
             return at(from, "faults", new FaultTookEffect(number, faults));
         }
 

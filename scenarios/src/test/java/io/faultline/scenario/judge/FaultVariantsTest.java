@@ -10,14 +10,15 @@ import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.fault.Bridge;
 import io.faultline.model.fault.FailureTrace;
 import io.faultline.model.fault.Fault;
+import io.faultline.model.fault.FaultRating;
 import io.faultline.model.fault.Flapping;
 import io.faultline.model.fault.ImpactCategory;
 import io.faultline.model.fault.Impacts;
 import io.faultline.model.fault.MemoryPressure;
 import io.faultline.model.fault.Restart;
-import io.faultline.model.fault.Strength;
 import io.faultline.model.fault.Wipe;
 import io.faultline.model.observation.EntityObserved.MessageReceived;
+import io.faultline.model.observation.Observed.FaultInjected.Strength;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.NodeRestarted;
 import io.faultline.model.observation.Observed.StatusChanged;
@@ -374,7 +375,7 @@ class FaultVariantsTest {
                 new GeneratedFaults(topology, topology.nodeIds(), true)
                         .of(kind)
                         .filter(it ->
-                                Strength.of(it, Optional.empty(), Duration.ofSeconds(1))
+                                FaultRating.of(it, Optional.empty(), Duration.ofSeconds(1))
                                         == Strength.NEGLIGIBLE);
         // A model records each collection of garbage as an outage of its shard.
         if (weak.isPresent() && (scenario.system().hasHosts() || kind != MemoryPressure.class)) {

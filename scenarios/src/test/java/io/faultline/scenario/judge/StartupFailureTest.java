@@ -2,9 +2,7 @@ package io.faultline.scenario.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.kernel.Annotation;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.history.RequestedExit;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.ProgramObserved.Printed;
@@ -52,9 +50,7 @@ class StartupFailureTest {
         var trace = restartedTrace().by("it", 3, new ProgramExited(143)).build();
         assertThat(StartupFailure.findAll(trace)).hasSize(1);
 
-        var stopped = restartedTrace().by("it", 3, new ProgramExited(143)).build();
-        new Annotation<>(stopped.get(stopped.size() - 1), new RequestedExit(false))
-                .attachTo(stopped);
+        var stopped = restartedTrace().by("it", 3, new ProgramExited(143, true, false, "")).build();
         assertThat(StartupFailure.findAll(stopped)).isEmpty();
     }
 

@@ -41,11 +41,9 @@ final class ApiListing {
                         .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// The listed lines and those for everything that has been added.
-    SortedSet<String> extendedListing() {
-        var all = new TreeSet<>(listedLines);
-        all.addAll(actualLines);
-        return all;
+    /// The lines of the listed types as they are now.
+    SortedSet<String> currentListing() {
+        return new TreeSet<>(actualLines);
     }
 
     /// The differences that break code which calls or implements the listed types.

@@ -104,8 +104,8 @@ class ArrowsTest {
                     new Arrow("report.metric", "report"),
                     new Arrow("report.verdict", "report"));
 
-    /// The entry points of `scenario`. They are released, so they stay beside the data that they
-    /// pass to the packages that do the work. No other class of `scenario` may use those packages.
+    /// The entry points of `scenario`. Users import them with the data that they pass to the
+    /// packages that do the work. No other class of `scenario` may use those packages.
     private static final List<Class<?>> FACADES =
             List.of(Run.class, ScenarioParser.class, Judge.class, ScenarioPage.class);
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The supported Java API, which docs/internals/api.md describes, only grows.
+/// The supported Java API, which docs/internals/api.md describes, changes only on purpose.
 class SupportedApiTest {
 
     private static final Path API_LISTING_FILE = Path.of("src/test/resources/api.txt");
@@ -31,18 +31,19 @@ class SupportedApiTest {
     }
 
     @Test
-    void everySupportedSignatureStillExistsAndEveryNewOneIsListed() {
-        var listing = new ApiListing(Golden.read(API_LISTING_FILE).lines().toList());
-        assertThat(listing.breakingChanges())
-                .as(
-                        "the supported API must stay compatible; keep the old signature beside the"
-                                + " new one")
-                .isEmpty();
+    void theListingHasExactlyTheSupportedSignatures() {
         if (Golden.isWriting()) {
-            Golden.write(API_LISTING_FILE, String.join("\n", listing.extendedListing()) + "\n");
+            var current =
+                    new ApiListing(Golden.read(API_LISTING_FILE).lines().toList()).currentListing();
+            Golden.write(API_LISTING_FILE, String.join("\n", current) + "\n");
         }
-        var unlisted = listing.extendedListing();
-        Golden.read(API_LISTING_FILE).lines().forEach(unlisted::remove);
+        var lines = Golden.read(API_LISTING_FILE).lines().toList();
+        var listing = new ApiListing(lines);
+        assertThat(listing.breakingChanges())
+                .as("give each an upgrade step in the changelog, and accept it with -Dgolden=write")
+                .isEmpty();
+        var unlisted = listing.currentListing();
+        lines.forEach(unlisted::remove);
         assertThat(unlisted)
                 .as("new signatures must be in %s; add them with -Dgolden=write", API_LISTING_FILE)
                 .isEmpty();
@@ -57,16 +58,18 @@ class SupportedApiTest {
     void aNewDefaultMethodIsCompatibleAndExtendsTheListing() {
         var listing = new ApiListing(listingWithout("flush"));
         assertThat(listing.breakingChanges()).isEmpty();
-        assertThat(listing.extendedListing()).containsExactlyElementsOf(storeListing());
+        assertThat(listing.currentListing()).containsExactlyElementsOf(storeListing());
     }
 
     @Test
-    void aChangedParameterBreaksTheApiEvenAfterTheListingIsRewritten() {
+    void aChangedParameterBreaksTheApiUntilTheListingIsRewritten() {
         var before =
                 storeListing().stream()
                         .map(line -> line.replace("flush()", "flush(long)"))
                         .toList();
-        assertThat(new ApiListing(new ApiListing(before).extendedListing()).breakingChanges())
+        assertThat(new ApiListing(before).currentListing())
+                .containsExactlyElementsOf(storeListing());
+        assertThat(new ApiListing(before).breakingChanges())
                 .containsExactly(
                         "removed or changed: "
                                 + STORE_CLASS_NAME
@@ -84,7 +87,7 @@ class SupportedApiTest {
 
     @Test
     void aNewAnnotationElementIsCompatibleOnlyWithADefault() {
-        var lines = new ApiListing(List.of(Label.class.getName())).extendedListing();
+        var lines = new ApiListing(List.of(Label.class.getName())).currentListing();
         lines.removeIf(line -> line.endsWith("()"));
         assertThat(new ApiListing(lines).breakingChanges())
                 .singleElement()
@@ -99,7 +102,7 @@ class SupportedApiTest {
     }
 
     private static List<String> storeListing() {
-        return new ArrayList<>(new ApiListing(List.of(STORE_CLASS_NAME)).extendedListing());
+        return new ArrayList<>(new ApiListing(List.of(STORE_CLASS_NAME)).currentListing());
     }
 
     private static List<String> listingWithout(String method) {

@@ -79,9 +79,6 @@ final class BrokerCalls implements BrokerReader.Listener {
         this.client = client;
         this.broker = broker;
         reader = new BrokerReader(log.destinations(), this);
-        if (!log.readsBrokerAt(broker, port)) {
-            reader.giveUp();
-        }
     }
 
     /// @return false if the connection has another protocol

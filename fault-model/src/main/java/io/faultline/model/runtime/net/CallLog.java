@@ -44,7 +44,6 @@ public final class CallLog {
     private final Map<NodeId, HttpRoutes> routesByCallee = new HashMap<>();
     private final Map<Content, List<Trace.Entry>> firstCalls = new HashMap<>();
 
-    private List<AimedCall> aimedCalls = List.of();
     private final Destinations destinations = new Destinations();
 
     private final Redeliveries redeliveries = new Redeliveries(trace, destinations);
@@ -217,16 +216,6 @@ public final class CallLog {
 
     void annotate(Trace.Entry entry, Insertion insertion) {
         new Annotation<>(entry, insertion).attachTo(trace);
-    }
-
-    /// A scenario may aim at the names that messages have if their broker's protocol is not read.
-    public void keepNames(List<AimedCall> calls) {
-        aimedCalls = List.copyOf(calls);
-    }
-
-    boolean readsBrokerAt(NodeId broker, int port) {
-        return aimedCalls.isEmpty()
-                || aimedCalls.stream().noneMatch(it -> it.isEarlierNameAt(broker, port));
     }
 
     Destinations destinations() {

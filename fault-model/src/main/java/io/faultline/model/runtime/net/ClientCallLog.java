@@ -1,7 +1,5 @@
 package io.faultline.model.runtime.net;
 
-import io.faultline.kernel.Annotation;
-import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.ClientTraffic;
@@ -68,13 +66,6 @@ public final class ClientCallLog {
     void recordResponse(ResponseArrived response, byte[] bodyStart) {
         latestBodyStart = bodyStart;
         record(response);
-    }
-
-    void recordCrossedIdleClose(CallFailed failure) {
-        var trace = Simulation.current("a program").trace();
-        int index = trace.size();
-        record(failure);
-        new Annotation<>(trace.get(index), new ClientTraffic.CrossedIdleClose()).attachTo(trace);
     }
 
     void record(ClientTraffic event) {

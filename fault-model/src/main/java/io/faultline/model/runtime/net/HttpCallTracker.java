@@ -154,17 +154,17 @@ final class HttpCallTracker {
 
     private void end(Cause cause) {
         if (state == State.CONNECTING) {
-            log.record(new CallFailed(connection, "", cause));
+            log.record(new CallFailed(connection, "", cause, false));
             ignore();
         }
         while (!pending.isEmpty()) {
-            var failure = new CallFailed(connection, pending.remove().name, cause);
             boolean isClosedByServer = cause == Cause.CLOSED_BY_SERVER || cause == Cause.RESET;
-            if (isClosedByServer && idleClose.hasRequestCrossed()) {
-                log.recordCrossedIdleClose(failure);
-            } else {
-                log.record(failure);
-            }
+            log.record(
+                    new CallFailed(
+                            connection,
+                            pending.remove().name,
+                            cause,
+                            isClosedByServer && idleClose.hasRequestCrossed()));
         }
         ending = Optional.of(cause);
     }

@@ -36,11 +36,8 @@ public final class CommandRun {
         TIMED_OUT
     }
 
-    /// Annotates the end of a run that has not passed.
-    ///
-    /// @param lastLines its own output, which the trace mixes with that of the whole host
-    /// @param startError why its file could not be executed
-    public record Failure(List<String> lastLines, Optional<String> startError) {}
+    /// Annotates the end of a run that did not pass, for its report.
+    public record LastOutput(List<String> lines) {}
 
     CommandRun(int number, TestCommand command, Consumer<Ending> onEnd) {
         this.number = number;
@@ -95,7 +92,14 @@ public final class CommandRun {
         if (ending == Ending.INTERRUPTED) {
             onInterrupted();
         } else {
-            end(ending, new TestEnded(number, code, ending == Ending.TIMED_OUT, command.name()));
+            end(
+                    ending,
+                    new TestEnded(
+                            number,
+                            code,
+                            ending == Ending.TIMED_OUT,
+                            command.name(),
+                            startError.orElse("")));
         }
     }
 
@@ -109,7 +113,7 @@ public final class CommandRun {
         int index = trace.size();
         Kronos.observe(what);
         if (ending != Ending.PASSED) {
-            new Annotation<>(trace.get(index), new Failure(List.copyOf(lastLines), startError))
+            new Annotation<>(trace.get(index), new LastOutput(List.copyOf(lastLines)))
                     .attachTo(trace);
         }
         onEnd.accept(ending);

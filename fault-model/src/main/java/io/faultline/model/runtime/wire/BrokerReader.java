@@ -189,7 +189,7 @@ public final class BrokerReader {
     }
 
     /// Ignores all further bytes.
-    public void giveUp() {
+    private void giveUp() {
         isOtherProtocol = true;
         protocol = null;
         fromClient = null;

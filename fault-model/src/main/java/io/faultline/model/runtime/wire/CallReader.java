@@ -22,9 +22,6 @@ public final class CallReader {
     private static final Set<String> HTTP_READS =
             Set.of("GET", "HEAD", "OPTIONS", "TRACE", "PROPFIND", "QUERY", "REPORT", "SEARCH");
 
-    /// It takes these for commands of Redis.
-    private static final Set<String> NATS_VERBS = Set.of("PUB", "HPUB", "SUB", "UNSUB", "PONG");
-
     private final int port;
     private final HttpRoutes routes;
     private final List<ServedRequest> requests = new ArrayList<>();
@@ -103,16 +100,6 @@ public final class CallReader {
                                 it.functions,
                                 it.mayWriteAnyKey))
                 .toList();
-    }
-
-    /// Whether a call of NATS has this name too, although it usually belongs to Redis or HTTP.
-    public static boolean isSharedWithNats(String name) {
-        return "PING".equals(name) || "CONNECT".equals(name);
-    }
-
-    /// Whether this reader gives such a name to the messages of a broker that listens on a port.
-    public static boolean namesMessageOfBroker(String name, int port) {
-        return NATS_VERBS.contains(name) || name.contains("port " + port + ",");
     }
 
     public int port() {

@@ -75,7 +75,7 @@ class ContractsTest {
     private static Stream<String> outputLines(Observation what) {
         return switch (what) {
             case Printed printed when !printed.error() -> Stream.of(printed.line());
-            case ProgramExited(int code) -> Stream.of("exit " + code);
+            case ProgramExited(int code, _, _, _) -> Stream.of("exit " + code);
             default -> Stream.empty();
         };
     }

@@ -129,7 +129,8 @@ class NativeFaultsTest {
                 ShellRun.runToEnd(
                         ShellRun.of(place, 1, launch).during(1000, 30_000, new GracefulStop(HOST)));
 
-        assertThat(run.trace().all(ProgramExited.class)).containsExactly(new ProgramExited(code));
+        assertThat(run.trace().all(ProgramExited.class))
+                .containsExactly(new ProgramExited(code, true, false, ""));
     }
 
     @Test

@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// The messages of brokers are named without their values.
@@ -95,29 +94,6 @@ class BrokerReaderTest {
                                           "ack_policy" : "all", "max_deliver": 3, "ack_wait": 2000000000}}
                                         """)))
                 .isEqualTo(new ConsumerPolicy(true, 3, false, List.of(Duration.ofSeconds(2))));
-    }
-
-    /// A scenario may aim at any name that such messages have without this reader.
-    @ParameterizedTest
-    @CsvSource({"amqp.txt, 5672", "kafka.txt, 9092", "nats.txt, 4222"})
-    void theEarlierNamesOfMessagesAreRecognised(String recording, int port) {
-        var plainReader = new CallReader(port, new HttpRoutes());
-        var names = new TreeSet<String>();
-        for (var write : RecordedWrite.in(recording)) {
-            if (!"1".equals(write.connection())) {
-                continue;
-            }
-            if (write.isByClient()) {
-                plainReader.readRequests(write.bytes()).forEach(it -> names.add(it.name()));
-            } else {
-                plainReader.readReply(write.bytes());
-            }
-        }
-
-        names.remove("CONNECT"); // It is also a method of HTTP.
-        assertThat(names).isNotEmpty().allMatch(it -> CallReader.namesMessageOfBroker(it, port));
-        assertThat(List.of("port 443, call 2", "publish orders", "RPUSH"))
-                .noneMatch(it -> CallReader.namesMessageOfBroker(it, port));
     }
 
     private void send(String text) {

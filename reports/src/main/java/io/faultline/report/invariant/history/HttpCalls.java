@@ -1,6 +1,5 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
@@ -10,7 +9,6 @@ import io.faultline.model.history.ClientTraffic.Cause;
 import io.faultline.model.history.ClientTraffic.Connected;
 import io.faultline.model.history.ClientTraffic.Connecting;
 import io.faultline.model.history.ClientTraffic.Connection;
-import io.faultline.model.history.ClientTraffic.CrossedIdleClose;
 import io.faultline.model.history.ClientTraffic.OtherProtocol;
 import io.faultline.model.history.ClientTraffic.RequestSent;
 import io.faultline.model.history.ClientTraffic.ResponseArrived;
@@ -34,16 +32,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /// Turns the [ClientTraffic] of one host into calls. They have times and outcomes, but no values,
 /// so they belong to no object's history.
 final class HttpCalls {
 
     private final NodeId client;
-
-    /// The trace indices of the failures whose requests crossed the closing of an idle connection.
-    private final Set<Integer> crossedEntries;
 
     private final List<Attempt> attempts = new ArrayList<>();
     private final Map<Connection, Deque<Attempt>> pending = new LinkedHashMap<>();
@@ -87,23 +81,15 @@ final class HttpCalls {
         }
     }
 
-    private HttpCalls(NodeId client, Set<Integer> crossedEntries) {
-        this.crossedEntries = crossedEntries;
+    private HttpCalls(NodeId client) {
         this.client = client;
     }
 
     /// The calls of all hosts, in no particular order.
     static List<ClientCall> in(Trace trace) {
         var readers = new LinkedHashMap<NodeId, HttpCalls>();
-        var crossed =
-                Annotation.in(trace, CrossedIdleClose.class).stream()
-                        .map(it -> it.entry().index())
-                        .collect(Collectors.toSet());
         trace.all(Connecting.class)
-                .forEach(it ->
-                        readers.computeIfAbsent(
-                                it.connection().client(),
-                                client -> new HttpCalls(client, crossed)));
+                .forEach(it -> readers.computeIfAbsent(it.connection().client(), HttpCalls::new));
         if (readers.isEmpty()) {
             return List.of();
         }
@@ -171,7 +157,8 @@ final class HttpCalls {
     /// also a write if the connection had ended before it. No server has seen such a request, so it
     /// is no call.
     private boolean hasFoundConnectionStale(Attempt attempt, Trace.Entry failure) {
-        return crossedEntries.contains(failure.index())
+        return failure.what() instanceof CallFailed failed
+                && failed.crossedIdleClose()
                 && (attempt.sentAt.equals(failure.time())
                         || !attempt.request.orElseThrow().isWrite());
     }

@@ -2,17 +2,13 @@ package io.faultline.model.fault;
 
 import io.faultline.kernel.random.Distribution;
 import io.faultline.model.Probability;
+import io.faultline.model.observation.Observed.FaultInjected.Strength;
 
 import java.time.Duration;
 import java.util.Optional;
 
-/// Annotates the injection of a built-in fault: whether it is strong enough to explain a failure or
-/// a late recovery.
-public enum Strength {
-    /// Within what any system has to tolerate, such as a clock drift of 1 ppm.
-    NEGLIGIBLE,
-    /// Anything else.
-    SIGNIFICANT;
+/// Rates the [Strength] of a fault.
+public final class FaultRating {
 
     /// The negligible share of a timeout, of a clock's rate, and of a processor's or disk's speed.
     /// It covers a pause of 1 ms in a system with timeouts of 50 ms.
@@ -23,14 +19,16 @@ public enum Strength {
 
     private static final double PARTS_PER_MILLION = 1e6;
 
+    private FaultRating() {}
+
     /// @param length how long the injection lasts; empty if it never ends
     /// @param timeout the shortest delay that the system notices
     public static Strength of(Fault fault, Optional<Duration> length, Duration timeout) {
         double smallNanos = SMALL_SHARE * timeout.toNanos();
         boolean isBrief = length.filter(it -> it.toNanos() <= smallNanos).isPresent();
         return isWeak(fault, smallNanos) || isBrief && leavesNoTrace(fault)
-                ? NEGLIGIBLE
-                : SIGNIFICANT;
+                ? Strength.NEGLIGIBLE
+                : Strength.SIGNIFICANT;
     }
 
     private static boolean isWeak(Fault fault, double smallNanos) {
