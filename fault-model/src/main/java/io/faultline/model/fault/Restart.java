@@ -78,19 +78,9 @@ public record Restart(
         }
     }
 
-    /// A restart by a crash.
-    public Restart(
-            Selector nodes,
-            Distribution takes,
-            boolean rolling,
-            Await await,
-            Optional<String> version) {
-        this(nodes, takes, rolling, await, version, Optional.empty());
-    }
-
     /// A restart that keeps the version.
     public Restart(Selector nodes, Distribution takes, boolean rolling, Await await) {
-        this(nodes, takes, rolling, await, Optional.empty());
+        this(nodes, takes, rolling, await, Optional.empty(), Optional.empty());
     }
 
     @Override

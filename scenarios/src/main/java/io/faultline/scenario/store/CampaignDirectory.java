@@ -129,11 +129,6 @@ public record CampaignDirectory(Path path, Kind kind) {
         return path.resolve(kind.resultsFile);
     }
 
-    /// The file that specifies the runs.
-    public Path planFile() {
-        return path.resolve(kind.planFile);
-    }
-
     /// The campaign's HTML report.
     public Path htmlReportFile() {
         return path.resolve(kind.otherReportFiles.getLast());
