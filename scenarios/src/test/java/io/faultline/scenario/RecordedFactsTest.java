@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.fault.RestartProgress;
 import io.faultline.model.observation.Observed.FaultInjected;
-import io.faultline.model.observation.Observed.FaultInjected.Scope;
+import io.faultline.model.observation.Observed.FaultInjected.FaultScope;
 import io.faultline.model.observation.Observed.FaultInjected.Strength;
 import io.faultline.report.Result;
 
@@ -30,7 +30,7 @@ class RecordedFactsTest {
     void anInjectionNamesTheHostsThatItHasChosen() {
         var crash = injectionOf("crash: { nodes: [n1] }");
 
-        assertThat(crash.scope()).isEqualTo(Scope.HOSTS);
+        assertThat(crash.scope()).isEqualTo(FaultScope.HOSTS);
         assertThat(crash.hosts()).containsExactly("n1");
     }
 

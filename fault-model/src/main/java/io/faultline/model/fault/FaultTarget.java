@@ -2,7 +2,7 @@ package io.faultline.model.fault;
 
 import io.faultline.model.cluster.Node;
 import io.faultline.model.observation.Observed.FaultInjected;
-import io.faultline.model.observation.Observed.FaultInjected.Scope;
+import io.faultline.model.observation.Observed.FaultInjected.FaultScope;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,12 +19,12 @@ public sealed interface FaultTarget {
         };
     }
 
-    default Scope scope() {
+    default FaultScope scope() {
         return switch (this) {
-            case Hosts _ -> Scope.HOSTS;
-            case Links _ -> Scope.LINKS;
-            case NetworkPartition _ -> Scope.PARTITION;
-            case Unknown _ -> Scope.UNKNOWN;
+            case Hosts _ -> FaultScope.HOSTS;
+            case Links _ -> FaultScope.LINKS;
+            case NetworkPartition _ -> FaultScope.PARTITION;
+            case Unknown _ -> FaultScope.UNKNOWN;
         };
     }
 

@@ -116,7 +116,7 @@ final class Disturbances {
         }
         course.read();
         for (var entry : trace.only(FaultInjected.class)) {
-            if (((FaultInjected) entry.what()).scope() == FaultInjected.Scope.PARTITION) {
+            if (((FaultInjected) entry.what()).scope() == FaultInjected.FaultScope.PARTITION) {
                 causeOf(entry).ifPresent(fault -> fault.cutsLinks = true);
             }
         }

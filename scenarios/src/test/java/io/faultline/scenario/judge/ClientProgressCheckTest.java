@@ -101,7 +101,7 @@ class ClientProgressCheckTest {
                             List.of(),
                             ++faults,
                             "",
-                            FaultInjected.Scope.UNKNOWN,
+                            FaultInjected.FaultScope.UNKNOWN,
                             List.of(),
                             FaultInjected.Strength.UNRATED));
             return at(from, "faults", new FaultTookEffect(number, faults));
