@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /// and column. The parser knows no kind of fault, detector or observation by name: it reads off the
 /// records what can be set.
 ///
-/// It builds nothing and starts no process; [ParsedScenario#buildPrograms] is the next stage.
+/// It builds nothing; [ParsedScenario#buildPrograms] is the next stage.
 public final class ScenarioParser {
     static final String PARAMS = "params";
     static final String API_VERSION = "apiVersion";
