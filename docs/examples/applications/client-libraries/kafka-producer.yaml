@@ -3,7 +3,7 @@ name: kafka-producer
 about: a Kafka producer sends heartbeats under random faults; does it reach the broker afterwards?
 params: { release: 2.1.0 }
 programs:
-  kafka: { service: kafka }
+  kafka: { service: kafka, server: { version: 4.1.1 } }
   client: { main: Publisher.java, libraries: ["org.apache.kafka:kafka-clients:$release"], restartAfter: 1s }
 topology: { network: { latency: 1ms..10ms } }
 phases: { warmup: 10s, chaos: 20s, quiet: 80s }

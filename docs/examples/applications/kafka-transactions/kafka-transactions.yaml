@@ -3,7 +3,7 @@ name: kafka-transactions
 about: a producer commits and aborts transactions under random faults; do the topics have exactly the committed entries?
 params: { transactionVersion: 1 }
 programs:
-  kafka: { service: kafka }
+  kafka: { service: kafka, server: { version: 4.1.1 } }
   writer:
     main: Client.java
     libraries: ["org.apache.kafka:kafka-clients:4.1.1"]

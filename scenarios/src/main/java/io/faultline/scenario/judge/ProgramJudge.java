@@ -211,6 +211,11 @@ final class ProgramJudge extends HostJudge {
     }
 
     @Override
+    public List<ServerVersion> servers() {
+        return ServerVersion.allIn(programs);
+    }
+
+    @Override
     public List<String> composeNotes() {
         return ComposeNotes.ofScenario(programs, scenario);
     }

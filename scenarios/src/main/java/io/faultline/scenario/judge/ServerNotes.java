@@ -3,9 +3,9 @@ package io.faultline.scenario.judge;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.FeatureRefused;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
+import io.faultline.model.observation.SocketObserved.RequestUnread;
 import io.faultline.report.verdict.Note;
 import io.faultline.scenario.Programs;
-import io.faultline.scenario.program.PreparedServer;
 import io.faultline.scenario.program.ProgramSettings;
 
 import java.util.ArrayList;
@@ -14,25 +14,26 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Produces verdict notes on the real native servers of a run, such as databases: the installation
-/// and checksum of each, and the unsupported system calls that the simulator refused.
+/// Produces verdict notes on the servers of a run, such as databases: the version of each, and the
+/// unsupported system calls that the simulator refused.
 final class ServerNotes {
     private ServerNotes() {}
 
     static List<Note> of(Programs programs, Trace trace) {
         var notes = new ArrayList<Note>();
-        for (var name : programs.programs().keySet()) {
-            PreparedServer.of(programs.resolvedSettings(name))
-                    .ifPresent(real ->
-                            notes.add(
-                                    new Note(
-                                            "server",
-                                            "%s is %s (SHA-256 %s)"
-                                                    .formatted(
-                                                            name,
-                                                            real.installation(),
-                                                            real.sha256()))));
-        }
+        ServerVersion.allIn(programs).forEach(it -> notes.add(new Note("server", it.describe())));
+        trace.all(RequestUnread.class)
+                .distinct()
+                .forEach(it ->
+                        notes.add(
+                                new Note(
+                                        "unread version",
+                                        "%s sends %s version %s of %s, which Faultline cannot read, so faults and checks miss these calls; update Faultline, or set an earlier server.version"
+                                                .formatted(
+                                                        it.node(),
+                                                        it.peer(),
+                                                        it.version(),
+                                                        it.request()))));
         var refusals = new LinkedHashSet<String>();
         for (var entry : trace.only(UnsupportedFeature.class)) {
             if (programs.programOn(entry.actor())

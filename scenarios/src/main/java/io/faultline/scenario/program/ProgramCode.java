@@ -94,7 +94,7 @@ public record ProgramCode(
         return settings.isNative()
                 ? Optional.empty()
                 : settings.service()
-                        .map(service -> new Libraries(service.mavenLibraries()))
+                        .map(_ -> ServiceProgram.librariesOf(settings))
                         .or(() -> Libraries.of(sharedClassPath.libraries(settings)));
     }
 

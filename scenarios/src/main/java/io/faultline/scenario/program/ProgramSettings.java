@@ -51,8 +51,8 @@ public record ProgramSettings(
         @Setting("a backing service to run instead of your own code; default: none")
                 Optional<ServiceKind> service,
         @Setting(
-                        "the build and the initial data of the services postgres, redis, mariadb,"
-                                + " mongodb and etcd; default: the installed server, without data")
+                        "the version and the initial data of a service; default: the installed"
+                            + " server, or the latest Kafka or ZooKeeper, without data")
                 Optional<ServerSettings> server,
         @Setting(
                         "the number of hosts that run the program, named NAME1, NAME2 and so on;"

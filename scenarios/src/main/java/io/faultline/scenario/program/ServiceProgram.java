@@ -39,7 +39,7 @@ public final class ServiceProgram {
                 RecordCopier.in(
                         ProgramSettings.of(launch.main()),
                         "classPath",
-                        Optional.of(classPath(service)),
+                        Optional.of(classPath(settings)),
                         "enableAssertions",
                         Optional.of(false),
                         "arguments",
@@ -65,15 +65,20 @@ public final class ServiceProgram {
     /// Faultline's starter. It shares nothing with the user's programs.
     ///
     /// @throws IllegalArgumentException if Maven cannot resolve the libraries
-    static String classPath(ServiceKind service) {
-        var libraries = new Libraries(service.mavenLibraries()).classPath();
-        if (service != ServiceKind.KAFKA) {
+    static String classPath(ProgramSettings settings) {
+        var libraries = librariesOf(settings).classPath();
+        if (settings.service().orElseThrow() != ServiceKind.KAFKA) {
             return libraries;
         }
         var starter =
                 BundledClasses.extractPackage(
                         KafkaStarter.class, KafkaStarter.class.getPackageName());
         return starter + File.pathSeparator + libraries;
+    }
+
+    static Libraries librariesOf(ProgramSettings settings) {
+        var server = settings.server().orElse(ServerSettings.DEFAULT);
+        return new Libraries(settings.service().orElseThrow().mavenLibraries(server));
     }
 
     /// How one host of a service starts, if it runs a native server.

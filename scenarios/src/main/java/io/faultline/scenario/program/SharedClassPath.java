@@ -29,7 +29,7 @@ public record SharedClassPath(Optional<String> classPath, List<Library> librarie
             return Optional.empty();
         }
         if (program.service().isPresent()) {
-            return program.service().map(ServiceProgram::classPath);
+            return Optional.of(ServiceProgram.classPath(program));
         }
         return withLibraries(
                 program.project()

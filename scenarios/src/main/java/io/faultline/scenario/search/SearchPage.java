@@ -205,6 +205,9 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                                         Quantity.count(summary.runCount(), "run"))
                         : Quantity.count(different, "run") + " diverged when rerun");
         facts.put("Version", report.version());
+        report.servers()
+                .forEach(it ->
+                        facts.put("Server " + it.program(), it.product() + " " + it.version()));
         CampaignHtml.writeFacts(facts, html);
     }
 

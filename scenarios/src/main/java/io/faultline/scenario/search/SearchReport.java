@@ -26,6 +26,7 @@ import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
+import io.faultline.scenario.judge.ServerVersion;
 import io.faultline.scenario.judge.SystemJudge;
 import io.faultline.scenario.shrink.ShrinkReport;
 
@@ -227,6 +228,10 @@ public record SearchReport(
                 .toList();
     }
 
+    List<ServerVersion> servers() {
+        return SystemJudge.of(plan.scenario()).servers();
+    }
+
     List<String> composeNotes() {
         return SystemJudge.of(plan.scenario()).composeNotes();
     }
@@ -307,6 +312,10 @@ public record SearchReport(
                 new JsonObject()
                         .with("schemaVersion", SCHEMA_VERSION)
                         .with("version", version)
+                        .with(
+                                "servers",
+                                Optional.of(servers().stream().map(SearchReport::toJson).toList())
+                                        .filter(it -> !it.isEmpty()))
                         .with("scenario", plan.scenario().name())
                         .with("seeds", plan.seeds().toString())
                         .with("ended", ending)
@@ -361,6 +370,13 @@ public record SearchReport(
         return new JsonObject()
                 .with("finding", baseline.finding())
                 .with("scenario", BaselineFailure.SCENARIO_FILE);
+    }
+
+    private static JsonObject toJson(ServerVersion server) {
+        return new JsonObject()
+                .with("program", server.program())
+                .with("product", server.product())
+                .with("version", server.version());
     }
 
     private JsonObject json(String name, SearchSummary.Group group) {
@@ -447,6 +463,7 @@ public record SearchReport(
         if (!unexercisedFaultKinds().isEmpty()) {
             lines.add("not exercised  " + String.join(", ", unexercisedFaultKinds()));
         }
+        servers().forEach(it -> lines.add("server         " + it.describe()));
         composeNotes().forEach(it -> lines.add("compose        " + it));
         summary.assertions().summary().ifPresent(it -> lines.add("assertions     " + it));
         guided.ifPresent(

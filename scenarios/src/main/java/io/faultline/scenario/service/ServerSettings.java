@@ -5,15 +5,18 @@ import io.faultline.scenario.format.Literal;
 
 import java.util.Optional;
 
-/// The `server` setting of a backing service in a scenario: which build of the native server (such
-/// as PostgreSQL) to run, and its initial SQL script.
+/// The `server` setting of a backing service in a scenario: which build of the server to run, and
+/// its initial SQL script.
 public record ServerSettings(
         @Setting(
                         "the server's executable, or the directory of its installation; default:"
                                 + " the one that is installed on this machine, or else one from"
                                 + " conda-forge")
                 Optional<String> path,
-        @Setting("the version or its beginning, as in 17 or 8.0; default: any")
+        @Setting(
+                        "the version or its beginning, as in 17 or 8.0, and for kafka and zookeeper"
+                            + " a whole release, as in 4.1.1; default: any installed one, or the"
+                            + " latest")
                 Optional<Literal> version,
         @Setting(
                         "a file of SQL statements that have run before the first start, for"
@@ -26,7 +29,7 @@ public record ServerSettings(
                 Optional<Boolean> superuser,
         @Setting(
                         "obsolete, because the real server always runs; fallback and never have no"
-                            + " effect, and always is refused; default: none")
+                                + " effect, and always is refused; default: none")
                 Optional<SubstituteUse> substitute) {
     public static final ServerSettings DEFAULT =
             new ServerSettings(

@@ -1,7 +1,10 @@
 package io.faultline.scenario.service;
 
+import io.faultline.scenario.format.Literal;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +29,10 @@ public enum ServiceKind {
     MONGODB(27_017),
     /// etcd.
     ETCD(2379);
+
+    /// The first whose storage tool has the method that the starter calls, and that supports Java
+    /// 24 and later, which have no security manager (KIP-1006).
+    private static final Version OLDEST_KAFKA = Version.parse("3.9.1");
 
     private final int port;
 
@@ -56,17 +63,39 @@ public enum ServiceKind {
         return name + "=" + defaultVersionOf(name);
     }
 
+    /// The release of a service that runs as a Java program: the stated one, or else the default.
+    ///
+    /// @throws IllegalArgumentException if the stated version names no release that can run
+    public String javaRelease(ServerSettings settings) {
+        var name = name().toLowerCase(Locale.ROOT);
+        var latest = defaultVersionOf(name);
+        var wanted = settings.version().map(Literal::text).orElse(latest);
+        if ((latest + ".").startsWith(wanted + ".")) {
+            return latest;
+        }
+        if (!wanted.matches("\\d+\\.\\d+\\.\\d+")) {
+            throw new IllegalArgumentException(
+                    "version of %s must be a whole release, as in %s; got '%s'"
+                            .formatted(name, latest, wanted));
+        }
+        if (this == KAFKA && Version.parse(wanted).compareTo(OLDEST_KAFKA) < 0) {
+            throw new IllegalArgumentException(
+                    "version of kafka must be %s or later; got '%s'"
+                            .formatted(OLDEST_KAFKA, wanted));
+        }
+        return wanted;
+    }
+
     /// The service's Maven libraries, each as `group:artifact:version`.
-    public List<String> mavenLibraries() {
+    public List<String> mavenLibraries(ServerSettings settings) {
         var logger = "org.slf4j:slf4j-simple:" + defaultVersionOf("slf4j");
         return switch (this) {
             case POSTGRES, REDIS, MARIADB, MONGODB, ETCD -> List.of();
-            case KAFKA ->
-                    List.of(logger, "org.apache.kafka:kafka_2.13:" + defaultVersionOf("kafka"));
+            case KAFKA -> List.of(logger, "org.apache.kafka:kafka_2.13:" + javaRelease(settings));
             case ZOOKEEPER ->
                     List.of(
                             logger,
-                            mavenCoordinates("org.apache.zookeeper", "zookeeper"),
+                            "org.apache.zookeeper:zookeeper:" + javaRelease(settings),
                             mavenCoordinates("io.dropwizard.metrics", "metrics-core"),
                             mavenCoordinates("org.xerial.snappy", "snappy-java"));
         };
@@ -126,10 +155,12 @@ public enum ServiceKind {
     public void checkServerSettings(ServerSettings settings) {
         var name = name().toLowerCase(Locale.ROOT);
         if (nativeServer().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "'server' applies to postgres, redis, mariadb, mongodb and etcd; remove it from"
-                            + " "
-                            + name);
+            if (settings.path().isPresent()) {
+                throw new IllegalArgumentException(
+                        "'path' applies to native servers; choose a release of %s with 'version'"
+                                .formatted(name));
+            }
+            javaRelease(settings);
         }
         if (settings.init().isPresent() && this != POSTGRES && this != MARIADB) {
             throw new IllegalArgumentException(

@@ -1,8 +1,11 @@
 package io.faultline.model.runtime.net;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.faultline.model.fault.Pause;
+import io.faultline.model.observation.SocketObserved.RequestUnread;
 import io.faultline.model.runtime.wire.RecordedWrite;
 
 import org.junit.jupiter.api.Test;
@@ -246,6 +249,19 @@ class UnreadDeliveriesTest {
         send("\1\0\0\0\0\0\0x".getBytes(ISO_8859_1)); // a frame without its end
         endFault();
 
+        server.assertAwaitedFor(66, ANY_DELIVERY);
+    }
+
+    @Test
+    void aLaterVersionOfAGroupRequestIsObservedOnceAndAwaitedAfterAFault() {
+        listenOn(7000);
+        var heartbeatOfVersion30 = "\0\0\0\13\0\14\0\36\0\0\0\1\0\1c".getBytes(ISO_8859_1);
+        send(heartbeatOfVersion30);
+        send(heartbeatOfVersion30);
+        endFault();
+
+        assertThat(lan.run().trace().all(RequestUnread.class).map(RequestUnread::version))
+                .containsExactly(30);
         server.assertAwaitedFor(66, ANY_DELIVERY);
     }
 
