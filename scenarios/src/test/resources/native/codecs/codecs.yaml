@@ -3,7 +3,7 @@ name: codecs
 params: { workers: 0 }
 programs:
   libraries:
-    - com.github.luben:zstd-jni:1.5.7-28
+    - com.github.luben:zstd-jni:1.5.7-17
     - org.xerial.snappy:snappy-java:1.1.10.13
     - at.yawk.lz4:lz4-java:1.14.1
   packer: { main: Packer.java, arguments: [$workers], replicas: 2 }
