@@ -6,7 +6,6 @@ import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.NetworkPartitionState.Way;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.FaultTarget;
-import io.faultline.model.fault.NetworkSplit;
 import io.faultline.model.fault.RoleRule;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.Observed.NodePaused;
@@ -66,7 +65,7 @@ class ProgramReportTest {
                         .injectFault(
                                 7000,
                                 "network-split",
-                                new NetworkSplit(sides, true, List.of()).toString(),
+                                "one-way",
                                 new FaultTarget.NetworkPartition())
                         .with(
                                 new NetworkPartitionState(

@@ -84,7 +84,7 @@ final class ProgramTrace {
     }
 
     /// A fault that changes no host's state, and never ends.
-    ProgramTrace injectFault(double millis, String kind, String detail, FaultTarget target) {
+    ProgramTrace injectFault(double millis, String kind, String direction, FaultTarget target) {
         int fault = faultCount++;
         observeAt(
                 millis,
@@ -92,10 +92,10 @@ final class ProgramTrace {
                 new FaultInjected(
                         fault,
                         kind,
-                        detail,
+                        "",
                         List.of(),
                         1,
-                        "",
+                        direction,
                         target.scope(),
                         target.hosts(),
                         FaultInjected.Strength.UNRATED),

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /// What one injection of a fault has hit.
 public sealed interface FaultTarget {
 
+    /// The target that an injection has recorded.
     static FaultTarget of(FaultInjected fault) {
         return switch (fault.scope()) {
             case HOSTS -> new Hosts(fault.hosts());
