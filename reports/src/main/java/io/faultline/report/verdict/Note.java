@@ -8,10 +8,6 @@ import io.faultline.report.text.Printable;
 /// @param text one sentence without a full stop
 public record Note(String topic, String text) {
 
-    /// The topic of a note that a substitute server ran although the scenario did not ask for one.
-    /// Summaries show it first.
-    public static final String FALLBACK_TOPIC = "fallback";
-
     public Note {
         topic = Printable.sanitize(topic);
         text = Printable.sanitize(text);
