@@ -22,8 +22,8 @@ import java.util.Map;
 class V1MigrationTest {
 
     /// Together, these files have every key that a bundled v1 scenario used. Those named `keys-*`
-    /// are assembled from parts of such scenarios. Beside each is the `*.resolved.yaml` that release
-    /// ce43112 made of it.
+    /// are assembled from parts of such scenarios. Beside each is the `*.resolved.yaml` that
+    /// release ce43112 made of it.
     private static final Path FILES = Path.of("src/test/resources/released/v1");
 
     private static final String HEADER =
@@ -81,7 +81,8 @@ class V1MigrationTest {
     @ValueSource(
             strings = {
                 "params: { kind: swim }\nprotocol: { detector: $kind }\n",
-                "params: { kind: fixed }\nprotocol: { preset: pekko, leadership: { kind: $kind } }\n"
+                "params: { kind: fixed }\n"
+                        + "protocol: { preset: pekko, leadership: { kind: $kind } }\n"
             })
     void aKindMayBeAParameter(String lines) {
         var text = HEADER + lines;

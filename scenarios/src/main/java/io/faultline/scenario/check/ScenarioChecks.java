@@ -48,6 +48,9 @@ public final class ScenarioChecks extends ScenarioValidator {
                 .ifPresent(version ->
                         problems.add(
                                 version.place(),
-                                "unknown apiVersion '%s'; Faultline supports %s".formatted(version.value(), String.join(" and ", ScenarioParser.VERSIONS))));
+                                "unknown apiVersion '%s'; Faultline supports %s"
+                                        .formatted(
+                                                version.value(),
+                                                String.join(" and ", ScenarioParser.VERSIONS))));
     }
 }

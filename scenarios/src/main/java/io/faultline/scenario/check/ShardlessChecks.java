@@ -143,7 +143,9 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
 
         private static Mapping resolve(Yaml protocol) {
             return Unbinder.tree(
-                    new Binder(new Problems()).bind(Protocol.class, protocol, "protocol").orElseThrow());
+                    new Binder(new Problems())
+                            .bind(Protocol.class, protocol, "protocol")
+                            .orElseThrow());
         }
     }
 }

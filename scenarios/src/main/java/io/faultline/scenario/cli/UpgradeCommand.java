@@ -44,7 +44,8 @@ final class UpgradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (exact) {
-            throw new UsageException("--exact was removed, because every upgrade is exact; omit it");
+            throw new UsageException(
+                    "--exact was removed, because every upgrade is exact; omit it");
         }
         if (source.isChanged()) {
             throw new UsageException(
@@ -69,7 +70,8 @@ final class UpgradeCommand implements Callable<Integer> {
             }
             return Exit.OK;
         }
-        upgrade.changes().forEach((path, value) -> err.println("faultline: set " + path + ": " + value));
+        upgrade.changes()
+                .forEach((path, value) -> err.println("faultline: set " + path + ": " + value));
         if (inPlace) {
             replaceAtomically(Path.of(scenario.name()).toRealPath(), upgrade.upgradedText());
         } else {

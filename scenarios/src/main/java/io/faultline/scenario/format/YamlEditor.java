@@ -70,7 +70,8 @@ public final class YamlEditor {
         var entry = formatEntry(path, value);
         if (parent.isScalar()) {
             return textWithReplacement(
-                    parent, "{ " + formatEntry(List.of("kind"), parent.text()) + ", " + entry + " }");
+                    parent,
+                    "{ " + formatEntry(List.of("kind"), parent.text()) + ", " + entry + " }");
         }
         var children = parent.children();
         if (children.isEmpty()) {

@@ -60,7 +60,7 @@ public final class DraftSelection {
         if (!variables.isEmpty()) {
             warnings.add(
                     "the credentials of your command are only in your cache; on another machine,"
-                        + " set "
+                            + " set "
                             + String.join(", ", variables));
         }
         tryTwoReplicas();

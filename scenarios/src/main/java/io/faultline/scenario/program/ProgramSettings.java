@@ -52,7 +52,7 @@ public record ProgramSettings(
                 Optional<ServiceKind> service,
         @Setting(
                         "the version and the initial data of a service; default: the installed"
-                            + " server, or the latest Kafka or ZooKeeper, without data")
+                                + " server, or the latest Kafka or ZooKeeper, without data")
                 Optional<ServerSettings> server,
         @Setting(
                         "the number of hosts that run the program, named NAME1, NAME2 and so on;"
