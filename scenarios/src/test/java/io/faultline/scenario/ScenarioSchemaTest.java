@@ -30,7 +30,7 @@ class ScenarioSchemaTest {
 
     private static final Schema SCHEMA =
             SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-                    .getSchema(ScenarioSchema.generate());
+                    .getSchema(SchemaGenerator.generate());
 
     /// Broken in ways that a schema can see: keys, types, forms of scalars, kinds.
     private static final Set<String> STRUCTURAL =
@@ -68,7 +68,7 @@ class ScenarioSchemaTest {
     @Test
     void thePublishedSchemaIsWhatTheRecordsSay() {
         var published = RESOURCES.resolve(ScenarioSchema.RESOURCE.substring(1));
-        var generated = ScenarioSchema.generate();
+        var generated = SchemaGenerator.generate();
         if (Golden.isWriting()) {
             Golden.write(published, generated);
         }

@@ -1,8 +1,8 @@
 /// How records are written in a file: the half of the scenario format that knows no scenario.
 ///
 /// [YamlReader] turns text into a tree of [Yaml] in which every value knows its [Place]; [Binder]
-/// turns such a tree into records, and [Unbinder] records into a tree, which [YamlWriter] prints.
-/// [JsonSchema] describes the same files to editors. All of them are driven by nothing but record
+/// turns such a tree into records, and [Unbinder] records into a tree, which [YamlWriter] prints. A
+/// generated schema describes the same files to editors. All are driven by nothing but record
 /// components and their [io.faultline.model.Setting] annotations:
 ///
 /// | component | in a file |

@@ -2,8 +2,6 @@ package io.faultline.scenario.reference;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// A section of a generated reference page: a heading, an introduction, and a table of names (such
 /// as settings) with their descriptions.
@@ -44,42 +42,8 @@ public record ReferenceSection(
         return new ReferenceSection(title, settingPath, introduction, columns, some);
     }
 
-    /// The link anchor of this section.
-    public String anchor() {
-        return anchor(title);
-    }
-
     /// The link anchor that GitHub generates for a heading.
     public static String anchor(String title) {
         return title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "").replace(' ', '-');
-    }
-
-    String markdown() {
-        var table = new StringBuilder("## " + title + "\n");
-        if (!introduction.isEmpty()) {
-            table.append('\n').append(escapeMarkdown(introduction)).append('\n');
-        }
-        if (!rows.isEmpty()) {
-            table.append('\n').append(markdownRow(columns)).append("|---".repeat(columns.size()));
-            table.append("|\n");
-            rows.forEach(row -> table.append(markdownRow(row)));
-        }
-        return table.toString();
-    }
-
-    private static String markdownRow(List<String> cells) {
-        return cells.stream()
-                        .map(cell -> escapeMarkdown(cell).replace("|", "\\|").replace("\n", "<br>"))
-                        .map(cell -> cell.isEmpty() ? "| " : "| " + cell + " ")
-                        .collect(Collectors.joining())
-                + "|\n";
-    }
-
-    /// Escapes Markdown's special characters outside code spans.
-    private static String escapeMarkdown(String text) {
-        var parts = text.split("`", -1);
-        return IntStream.range(0, parts.length)
-                .mapToObj(i -> i % 2 == 1 ? parts[i] : parts[i].replaceAll("[<*]", "\\\\$0"))
-                .collect(Collectors.joining("`"));
     }
 }

@@ -42,7 +42,7 @@ class ReferenceTest {
     @ParameterizedTest
     @MethodSource("pages")
     void eachReferencePageInTheManualMatchesTheGeneratedMarkdown(ReferencePage page) {
-        assertMatchesGolden(page.name() + ".md", page.markdown());
+        assertMatchesGolden(page.name() + ".md", Markdown.of(page));
     }
 
     @Test
@@ -105,7 +105,8 @@ class ReferenceTest {
     @ParameterizedTest
     @MethodSource("pages")
     void noTwoSectionsHaveTheSameHeading(ReferencePage page) {
-        assertThat(page.sections().stream().map(ReferenceSection::anchor)).doesNotHaveDuplicates();
+        assertThat(page.sections().stream().map(it -> ReferenceSection.anchor(it.title())))
+                .doesNotHaveDuplicates();
     }
 
     private static void assertMatchesGolden(String name, String text) {
