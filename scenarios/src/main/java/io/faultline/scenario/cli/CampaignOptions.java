@@ -1,5 +1,6 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.report.Unchecked;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Campaign;
@@ -17,7 +18,6 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ final class CampaignOptions {
     /// @param text the summary to print
     /// @param exitCode that of the report which the text and the files come from
     /// @param hints prints what to do next; skipped if the campaign was interrupted
-    record Written(String text, int exitCode, Ticker.Saying hints) {}
+    record Written(String text, int exitCode, Unchecked.Action hints) {}
 
     /// Records the current build of the user's code. Must be called before the campaign is opened.
     void recordBuild(List<Scenario> scenarios) {
@@ -171,7 +171,7 @@ final class CampaignOptions {
                         "to continue, repeat the command with --resume "
                                 + ShellWords.quoted(folder.path().toString()));
             } else {
-                written.hints().print();
+                written.hints().run();
             }
             return written.exitCode();
         }
@@ -179,15 +179,11 @@ final class CampaignOptions {
 
     private Optional<String> buildChange(CampaignDirectory folder, Ticker ticker) {
         ticker.silence();
-        try {
-            return buildGuard.findChanges(folder.path());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> buildGuard.findChanges(folder.path()));
     }
 
     /// Prints something while the campaign runs, without disturbing the progress bar.
-    void printAboveProgress(Ticker.Saying saying) throws IOException {
+    void printAboveProgress(Unchecked.Action saying) throws IOException {
         currentTicker.aside(saying);
     }
 

@@ -1,14 +1,12 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.model.Setting;
+import io.faultline.report.Resources;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.YamlReader;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,17 +47,11 @@ public record Deployment(
 
     /// The deployment of a preset.
     static Deployment of(String preset) {
-        try (var in = Deployment.class.getResourceAsStream(RESOURCE_NAME)) {
-            var problems = new Problems();
-            return YamlReader.read(
-                            RESOURCE_NAME,
-                            new String(in.readAllBytes(), StandardCharsets.UTF_8),
-                            problems)
-                    .flatMap(all -> ((Mapping) all).get(preset))
-                    .flatMap(one -> new Binder(problems).bind(Deployment.class, one, preset))
-                    .orElseThrow(() -> new IllegalStateException(preset + problems.sorted()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(RESOURCE_NAME + " cannot be read", e);
-        }
+        var text = Resources.text(Deployment.class, RESOURCE_NAME);
+        var problems = new Problems();
+        return YamlReader.read(RESOURCE_NAME, text, problems)
+                .flatMap(all -> ((Mapping) all).get(preset))
+                .flatMap(one -> new Binder(problems).bind(Deployment.class, one, preset))
+                .orElseThrow(() -> new IllegalStateException(preset + problems.sorted()));
     }
 }

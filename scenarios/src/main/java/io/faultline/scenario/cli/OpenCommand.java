@@ -1,5 +1,6 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.report.Unchecked;
 import io.faultline.scenario.index.ResultsIndex;
 
 import picocli.CommandLine.Command;
@@ -96,10 +97,6 @@ final class OpenCommand implements Callable<Integer> {
     }
 
     private static FileTime lastModified(Path file) {
-        try {
-            return Files.getLastModifiedTime(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> Files.getLastModifiedTime(file));
     }
 }

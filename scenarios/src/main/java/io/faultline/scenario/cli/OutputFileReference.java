@@ -1,10 +1,8 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.report.Resources;
 import io.faultline.scenario.reference.ReferenceSection;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,15 +16,11 @@ final class OutputFileReference {
     private OutputFileReference() {}
 
     static List<ReferenceSection> loadSections() {
-        try (var in = OutputFileReference.class.getResourceAsStream(RESOURCE)) {
-            var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return Stream.of(text.split("(?m)^## "))
-                    .skip(1)
-                    .map(OutputFileReference::parseSection)
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("the list of files cannot be read", e);
-        }
+        var text = Resources.text(OutputFileReference.class, RESOURCE);
+        return Stream.of(text.split("(?m)^## "))
+                .skip(1)
+                .map(OutputFileReference::parseSection)
+                .toList();
     }
 
     private static ReferenceSection parseSection(String text) {

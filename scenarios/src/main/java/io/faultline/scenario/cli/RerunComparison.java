@@ -1,13 +1,12 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.report.Unchecked;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.store.MachineManifest;
 import io.faultline.scenario.store.Recorded;
 import io.faultline.scenario.store.RunFailure;
 
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /// Compares a rerun with a stored run. A seed repeats only within one version, so a run of this
@@ -79,12 +78,8 @@ record RerunComparison(Optional<Recorded> stored, Optional<String> demanded, Run
         if (today.isEmpty()) {
             return;
         }
-        try {
-            MachineManifest.in(before.scenario().resolveSibling(""))
-                    .flatMap(it -> it.describeChanges(MachineManifest.of(today.get())))
-                    .ifPresent(it -> err.println("faultline: the machine differs: " + it));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.get(() -> MachineManifest.in(before.scenario().resolveSibling("")))
+                .flatMap(it -> it.describeChanges(MachineManifest.of(today.get())))
+                .ifPresent(it -> err.println("faultline: the machine differs: " + it));
     }
 }

@@ -1,11 +1,11 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.report.Unchecked;
 import io.faultline.scenario.campaign.ResultFiles;
 import io.faultline.scenario.index.ResultsIndex;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,15 +37,7 @@ final class Results {
 
     /// Made once for each process, and only if it is needed.
     private static final class Elsewhere {
-        static final Path FOLDER = make();
-
-        private static Path make() {
-            try {
-                return Files.createTempDirectory("faultline-");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        static final Path FOLDER = Unchecked.get(() -> Files.createTempDirectory("faultline-"));
     }
 
     /// Says where earlier results were moved.

@@ -1,5 +1,6 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.report.Unchecked;
 import io.faultline.report.program.PassingRuns;
 import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Run;
@@ -20,7 +21,6 @@ import picocli.CommandLine.Spec.Target;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -105,22 +105,14 @@ final class RunSource {
     /// Uses the latest failure in the default results directory if nothing was named.
     void defaultToLatestFailure() {
         source.defaultTo(() -> {
-            try {
-                var failure =
-                        new ResultsIndex(ResultsIndex.DEFAULT_DIRECTORY)
-                                .latestFailure()
-                                .orElseThrow(() ->
-                                        new UsageException(
-                                                "no failed run in %s; name a scenario or a results directory"
-                                                        .formatted(
-                                                                ResultsIndex.DEFAULT_DIRECTORY)));
-                spec.commandLine()
-                        .getErr()
-                        .println("faultline: using the latest failure, " + failure);
-                return failure.toString();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            var failure =
+                    Unchecked.get(new ResultsIndex(ResultsIndex.DEFAULT_DIRECTORY)::latestFailure)
+                            .orElseThrow(() ->
+                                    new UsageException(
+                                            "no failed run in %s; name a scenario or a results directory"
+                                                    .formatted(ResultsIndex.DEFAULT_DIRECTORY)));
+            spec.commandLine().getErr().println("faultline: using the latest failure, " + failure);
+            return failure.toString();
         });
     }
 
@@ -174,13 +166,8 @@ final class RunSource {
     }
 
     private static Optional<String> changes(Recorded run, Scenario scenario) {
-        try {
-            return BuildManifest.in(run.scenario().resolveSibling(""))
-                    .flatMap(stored ->
-                            stored.describeChanges(BuildManifest.of(Stream.of(scenario))));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> BuildManifest.in(run.scenario().resolveSibling("")))
+                .flatMap(stored -> stored.describeChanges(BuildManifest.of(Stream.of(scenario))));
     }
 
     private Optional<Recorded> recorded() {

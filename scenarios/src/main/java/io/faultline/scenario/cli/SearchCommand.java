@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import io.faultline.model.Probability;
 import io.faultline.report.Result;
+import io.faultline.report.Unchecked;
 import io.faultline.report.WholeFile;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Printable;
@@ -303,8 +304,7 @@ final class SearchCommand implements Callable<Integer> {
         var campaign = new Campaign(search, log, engine, plan.budget());
         var tally = new SearchTally(search, log);
         campaign.showTo(tally::add);
-        PeriodicWriter.Writing checkpoint =
-                () -> PoolFile.write(folder.path(), search.checkpoint());
+        Unchecked.Action checkpoint = () -> PoolFile.write(folder.path(), search.checkpoint());
         try (var checkpoints =
                 new PeriodicWriter(CHECKPOINT_INTERVAL, CHECKPOINT_INTERVAL, checkpoint)) {
             return campaigns.run(
@@ -323,7 +323,7 @@ final class SearchCommand implements Callable<Integer> {
                     words -> search.interimReportHtml(version, words, folder.path()),
                     outsideEvents -> {
                         checkpoints.stop();
-                        checkpoint.write();
+                        checkpoint.run();
                         var found =
                                 new SearchReport(
                                                 search,

@@ -1,5 +1,6 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.report.Unchecked;
 import io.faultline.scenario.worker.SignalHandlers;
 
 import java.io.IOException;
@@ -15,12 +16,6 @@ final class Ticker implements AutoCloseable {
 
     /// How long an end may take.
     private static final Duration PATIENCE = Duration.ofSeconds(45);
-
-    /// Something that is printed.
-    @FunctionalInterface
-    interface Saying {
-        void print() throws IOException;
-    }
 
     private final PrintWriter err;
     private final ProgressStyle gauge;
@@ -89,9 +84,9 @@ final class Ticker implements AutoCloseable {
     }
 
     /// Prints something where no progress is in its way, and goes on.
-    synchronized void aside(Saying saying) throws IOException {
+    synchronized void aside(Unchecked.Action saying) throws IOException {
         erase();
-        saying.print();
+        saying.run();
     }
 
     /// Prints a line where people watch progress on a terminal, and goes on.

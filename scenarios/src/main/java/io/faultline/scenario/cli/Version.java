@@ -1,10 +1,8 @@
 package io.faultline.scenario.cli;
 
-import picocli.CommandLine.IVersionProvider;
+import io.faultline.report.Resources;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import picocli.CommandLine.IVersionProvider;
 
 /// The version of the product, as its jar says.
 final class Version implements IVersionProvider {
@@ -16,15 +14,9 @@ final class Version implements IVersionProvider {
     /// without their jar.
     static String text() {
         var number = Version.class.getPackage().getImplementationVersion();
-        return number == null ? "development" : number + "+" + commit();
-    }
-
-    private static String commit() {
-        try (var in = Version.class.getResourceAsStream(COMMIT)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return number == null
+                ? "development"
+                : number + "+" + Resources.text(Version.class, COMMIT);
     }
 
     @Override

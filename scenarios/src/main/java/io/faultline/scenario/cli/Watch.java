@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import io.faultline.kernel.Progress;
 import io.faultline.kernel.SimTime;
+import io.faultline.report.Unchecked;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Run;
@@ -68,9 +69,9 @@ final class Watch implements Run.Watcher, AutoCloseable {
     }
 
     /// Prints something where no progress is in its way, and goes on.
-    void aside(Ticker.Saying saying) throws IOException {
+    void aside(Unchecked.Action saying) throws IOException {
         if (ticker == null) {
-            saying.print();
+            saying.run();
         } else {
             ticker.aside(saying);
         }

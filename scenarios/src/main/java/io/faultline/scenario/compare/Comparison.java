@@ -1,6 +1,7 @@
 package io.faultline.scenario.compare;
 
 import io.faultline.model.Kind;
+import io.faultline.report.Unchecked;
 import io.faultline.report.metric.ProgramMetrics;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.text.Quantity;
@@ -11,8 +12,6 @@ import io.faultline.scenario.store.StoredRuns;
 import io.faultline.scenario.store.StoredRuns.Made;
 import io.faultline.scenario.store.StoredRuns.Row;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -160,15 +159,11 @@ public final class Comparison {
                         .filter(difference -> difference.pairCount() > 0)
                         .toList();
         boolean isRun = first.kind() == Made.RUN;
-        try {
-            var logs =
-                    isRun && !pairing.hasIdenticalTraces() && hasPrograms(first)
-                            ? LogComparison.of(before, after)
-                            : Optional.<LogComparison>empty();
-            return new Comparison(pairing, differences, asked, isRun, logs);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        var logs =
+                isRun && !pairing.hasIdenticalTraces() && hasPrograms(first)
+                        ? Unchecked.get(() -> LogComparison.of(before, after))
+                        : Optional.<LogComparison>empty();
+        return new Comparison(pairing, differences, asked, isRun, logs);
     }
 
     private static boolean hasPrograms(StoredRuns run) {

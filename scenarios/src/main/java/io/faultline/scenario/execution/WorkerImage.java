@@ -5,6 +5,7 @@ import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.patch.LinkedJdk;
 import io.faultline.model.runtime.patch.PatchedJdk;
 import io.faultline.report.Result;
+import io.faultline.report.Unchecked;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.program.TransformedClassFiles;
@@ -19,7 +20,6 @@ import io.faultline.toolchain.FileStamp;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,12 +136,8 @@ public final class WorkerImage {
 
         @Override
         public Boolean run(Consumer<SimulationHandle> watcher) {
-            try {
-                LinkedJdk.link(Path.of(patch), Path.of(image));
-                return true;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            Unchecked.run(() -> LinkedJdk.link(Path.of(patch), Path.of(image)));
+            return true;
         }
     }
 

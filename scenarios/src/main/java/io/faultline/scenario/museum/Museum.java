@@ -1,15 +1,13 @@
 package io.faultline.scenario.museum;
 
 import io.faultline.model.Setting;
+import io.faultline.report.Resources;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.YamlReader;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,16 +36,11 @@ public final class Museum {
 
     /// Loads `museum.yaml`.
     public static Museum load() {
-        try (var in = Museum.class.getResourceAsStream(RESOURCE_NAME)) {
-            var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            var problems = new Problems();
-            return YamlReader.read(RESOURCE_NAME, text, problems)
-                    .flatMap(read -> new Binder(problems).bind(Contents.class, read, RESOURCE_NAME))
-                    .map(Museum::new)
-                    .orElseThrow(() -> new IllegalStateException(problems.sorted().toString()));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the incidents", e);
-        }
+        var problems = new Problems();
+        return YamlReader.read(RESOURCE_NAME, Resources.text(Museum.class, RESOURCE_NAME), problems)
+                .flatMap(read -> new Binder(problems).bind(Contents.class, read, RESOURCE_NAME))
+                .map(Museum::new)
+                .orElseThrow(() -> new IllegalStateException(problems.sorted().toString()));
     }
 
     /// All incidents, in file order.

@@ -1,5 +1,6 @@
 package io.faultline.scenario.program;
 
+import io.faultline.report.Resources;
 import io.faultline.supervisor.file.PythonBytecode;
 
 import java.io.DataInputStream;
@@ -28,8 +29,8 @@ final class BytecodeCompiler {
 
     BytecodeCompiler(Path interpreter) throws IOException {
         this.interpreter = interpreter;
-        var builder =
-                new ProcessBuilder(interpreter.toString(), "-B", "-s", "-S", "-c", loadScript());
+        var script = Resources.text(BytecodeCompiler.class, SCRIPT_RESOURCE);
+        var builder = new ProcessBuilder(interpreter.toString(), "-B", "-s", "-S", "-c", script);
         builder.environment().clear();
         builder.environment().putAll(Map.of("PYTHONHASHSEED", "0", "PYTHONUTF8", "1"));
         process =
@@ -38,12 +39,6 @@ final class BytecodeCompiler {
                         .start();
         responses = new DataInputStream(process.getInputStream());
         versionTag = readVersionTag();
-    }
-
-    private static String loadScript() throws IOException {
-        try (var in = BytecodeCompiler.class.getResourceAsStream(SCRIPT_RESOURCE)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 
     /// Empty for an interpreter that is too old, or that does not start without its environment.

@@ -1,13 +1,12 @@
 package io.faultline.scenario.program;
 
+import io.faultline.report.Unchecked;
 import io.faultline.supervisor.file.ContainerRoot;
 import io.faultline.supervisor.file.ContainerRoot.Entry;
 import io.faultline.supervisor.file.ContainerRoot.Origin;
 import io.faultline.supervisor.file.Credentials;
 import io.faultline.supervisor.file.FileType;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,14 +81,11 @@ record ContainerUser(int uid, int gid, List<Integer> groupIds, String home) {
     }
 
     private static String readText(Entry file) {
-        try {
-            return file.origin() == Origin.TEXT
-                    ? file.source()
-                    : new String(
-                            Files.readAllBytes(Path.of(file.source())), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return file.origin() == Origin.TEXT
+                ? file.source()
+                : new String(
+                        Unchecked.get(() -> Files.readAllBytes(Path.of(file.source()))),
+                        StandardCharsets.UTF_8);
     }
 
     Credentials credentials() {

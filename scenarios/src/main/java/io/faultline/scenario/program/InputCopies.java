@@ -1,11 +1,11 @@
 package io.faultline.scenario.program;
 
+import io.faultline.report.Unchecked;
 import io.faultline.toolchain.BuildTool;
 import io.faultline.toolchain.FileHashes;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -106,20 +106,14 @@ public final class InputCopies {
         if (!Files.isRegularFile(hashes)) {
             return List.of();
         }
-        try {
-            return Files.readAllLines(hashes).stream()
-                    .map(it ->
-                            Path.of(
-                                    it.substring(
-                                            it.indexOf(HASH_SEPARATOR) + HASH_SEPARATOR.length())))
-                    .filter(it -> !Files.exists(ClassPath.toAbsolute(it, directory)))
-                    .map(it ->
-                            "%s is missing, because results keep only its hash; restore it in the project, or copy it to %s"
-                                    .formatted(it.getFileName(), copyLocation(it, directory)))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> Files.readAllLines(hashes)).stream()
+                .map(it ->
+                        Path.of(it.substring(it.indexOf(HASH_SEPARATOR) + HASH_SEPARATOR.length())))
+                .filter(it -> !Files.exists(ClassPath.toAbsolute(it, directory)))
+                .map(it ->
+                        "%s is missing, because results keep only its hash; restore it in the project, or copy it to %s"
+                                .formatted(it.getFileName(), copyLocation(it, directory)))
+                .toList();
     }
 
     private void linkOrCopy(Path original, Path copy) throws IOException {

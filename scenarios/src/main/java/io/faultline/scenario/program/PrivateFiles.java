@@ -1,10 +1,10 @@
 package io.faultline.scenario.program;
 
+import io.faultline.report.Unchecked;
 import io.faultline.toolchain.BuildTool;
 import io.faultline.toolchain.Directories;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -87,11 +87,7 @@ public final class PrivateFiles {
 
     /// Whether a file exists and is private.
     public static boolean isPrivate(Path file) {
-        try {
-            return !below(List.of(file)).isEmpty();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return !Unchecked.get(() -> below(List.of(file))).isEmpty();
     }
 
     private static boolean isPrivate(Path file, boolean isIgnored) throws IOException {
@@ -209,11 +205,7 @@ public final class PrivateFiles {
     }
 
     private static Path realPath(Path file) {
-        try {
-            return file.toRealPath();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(file::toRealPath);
     }
 
     private static List<Path> filesBelow(Path root) throws IOException {

@@ -1,6 +1,7 @@
 package io.faultline.scenario.program;
 
 import io.faultline.model.runtime.disk.FileTree;
+import io.faultline.report.Unchecked;
 import io.faultline.scenario.format.Literal;
 
 import java.io.IOException;
@@ -49,14 +50,10 @@ public final class ProgramDirectories {
     public Path createRoot(String program, Optional<ProgramFiles> files) {
         var root =
                 fillWorkingDirectory(program, BASE_DIRECTORY.resolve(program), files, Path.of("/"));
-        try {
-            if (!Files.isSymbolicLink(root.resolve("tmp"))) {
-                Files.createDirectories(root.resolve("tmp"));
-            }
-            return root;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        if (!Files.isSymbolicLink(root.resolve("tmp"))) {
+            Unchecked.run(() -> Files.createDirectories(root.resolve("tmp")));
         }
+        return root;
     }
 
     /// A new root for a container, whose files the supervisor creates.
@@ -156,10 +153,6 @@ public final class ProgramDirectories {
             return;
         }
         FileTree.createOrClear(folder);
-        try {
-            Files.delete(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> Files.delete(folder));
     }
 }

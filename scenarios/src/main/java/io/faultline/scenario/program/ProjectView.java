@@ -1,5 +1,6 @@
 package io.faultline.scenario.program;
 
+import io.faultline.report.Unchecked;
 import io.faultline.supervisor.file.FileTemplate;
 import io.faultline.toolchain.Directories;
 import io.faultline.toolchain.UnwatchedFiles;
@@ -98,15 +99,10 @@ final class ProjectView {
 
     /// The directory's entries, without hidden ones and installed packages.
     List<Path> projectEntries() {
-        try {
-            return Directories.listEntries(directory).stream()
-                    .sorted()
-                    .filter(it ->
-                            Files.exists(it) && accessModeOf(it) == FileTemplate.Access.PRIVATE)
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> Directories.listEntries(directory)).stream()
+                .sorted()
+                .filter(it -> Files.exists(it) && accessModeOf(it) == FileTemplate.Access.PRIVATE)
+                .toList();
     }
 
     private FileTemplate.Access accessModeOf(Path entry) {

@@ -1,8 +1,8 @@
 package io.faultline.scenario.service;
 
+import io.faultline.report.Unchecked;
+
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -36,11 +36,7 @@ public record ServiceLaunch(
         var properties = new Properties();
         properties.putAll(settings);
         var text = new ByteArrayOutputStream();
-        try {
-            properties.store(text, null);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> properties.store(text, null));
         return text.toString(StandardCharsets.ISO_8859_1)
                 .lines()
                 .filter(line -> !line.startsWith("#")) // The current date.

@@ -1,5 +1,6 @@
 package io.faultline.scenario.store;
 
+import io.faultline.report.Unchecked;
 import io.faultline.report.WholeFile;
 import io.faultline.report.program.PassingRuns;
 import io.faultline.report.text.ShellWords;
@@ -151,19 +152,14 @@ public record CampaignDirectory(Path path, Kind kind) {
 
     /// Opens a run log that holds the directory's lock. The lock is acquired before the log is
     /// opened.
-    private RunLog openLocked(Opening log) throws IOException {
+    private RunLog openLocked(Unchecked.Call<RunLog> log) throws IOException {
         var lock = DirectoryLock.acquire(path);
         try {
-            return log.open().with(lock);
+            return log.get().with(lock);
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
         }
-    }
-
-    @FunctionalInterface
-    private interface Opening {
-        RunLog open() throws IOException;
     }
 
     /// Whether a campaign was begun here, but ended before it had any result.

@@ -1,5 +1,7 @@
 package io.faultline.scenario.store;
 
+import io.faultline.report.Unchecked;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -14,15 +16,9 @@ public final class PeriodicWriter implements AutoCloseable {
     private final CountDownLatch stopSignal = new CountDownLatch(1);
     private final Thread writerThread;
 
-    /// Writes the file once.
-    @FunctionalInterface
-    public interface Writing {
-        void write() throws IOException;
-    }
-
     /// @param delay the time until the first write
     /// @param minInterval the least time between writes
-    public PeriodicWriter(Duration delay, Duration minInterval, Writing writing) {
+    public PeriodicWriter(Duration delay, Duration minInterval, Unchecked.Action writing) {
         writerThread =
                 Thread.ofPlatform()
                         .daemon()
@@ -30,13 +26,14 @@ public final class PeriodicWriter implements AutoCloseable {
                         .start(() -> rewriteUntilStopped(delay, minInterval, writing));
     }
 
-    private void rewriteUntilStopped(Duration delay, Duration minInterval, Writing writing) {
+    private void rewriteUntilStopped(
+            Duration delay, Duration minInterval, Unchecked.Action writing) {
         long pause = delay.toNanos();
         boolean isFirst = true;
         try {
             while (!stopSignal.await(pause, TimeUnit.NANOSECONDS)) {
                 long start = System.nanoTime();
-                writing.write();
+                writing.run();
                 // The first write is slow because its code is cold, so it sets no interval.
                 long cost = isFirst ? 0 : System.nanoTime() - start;
                 pause = Math.max(minInterval.toNanos(), PAUSE_TO_WRITE_RATIO * cost);

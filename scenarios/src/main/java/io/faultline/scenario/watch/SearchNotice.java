@@ -2,14 +2,13 @@ package io.faultline.scenario.watch;
 
 import io.faultline.model.Kind;
 import io.faultline.report.Conclusion.Status;
+import io.faultline.report.Unchecked;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Signature;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,12 +67,10 @@ record SearchNotice(Status status, String subject, String time, List<String> lin
                 .findFirst()
                 .map(it -> Printable.sanitize(Quantity.inMilliseconds(it)))
                 .ifPresent(lines::add);
-        try {
-            lines.add(
-                    "reproduce: " + Launcher.in(Path.of(""), watched.replayCommand(record.seed())));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        lines.add(
+                "reproduce: "
+                        + Unchecked.get(() ->
+                                Launcher.in(Path.of(""), watched.replayCommand(record.seed()))));
         return lines;
     }
 

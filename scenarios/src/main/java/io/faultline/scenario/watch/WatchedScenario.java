@@ -1,5 +1,6 @@
 package io.faultline.scenario.watch;
 
+import io.faultline.report.Unchecked;
 import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Seeds;
@@ -10,8 +11,6 @@ import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.YamlReader;
 import io.faultline.toolchain.SourceFile;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -87,10 +86,6 @@ public record WatchedScenario(
         if (!file.toString().endsWith(JAVA_SUFFIX) || !Files.exists(file)) {
             return Stream.of(file);
         }
-        try {
-            return SourceFile.relatedFiles(file).stream();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> SourceFile.relatedFiles(file)).stream();
     }
 }

@@ -1,7 +1,7 @@
 package io.faultline.toolchain;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.faultline.report.Unchecked;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -55,14 +55,11 @@ public final class ProjectModules {
         boolean isForced =
                 BuildCache.isRebuildForced(environment)
                         && !CHECKED_BUILDS.containsKey(project.in(real));
-        try {
-            var build = ProjectBuild.of(real, project.arguments().orElse(List.of()), environment);
-            var snapshot = new BuildCache(build, progress).currentSnapshot(isForced);
-            CHECKED_BUILDS.put(project.in(real), snapshot);
-            return snapshot.modules();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        var build = ProjectBuild.of(real, project.arguments().orElse(List.of()), environment);
+        var snapshot =
+                Unchecked.get(() -> new BuildCache(build, progress).currentSnapshot(isForced));
+        CHECKED_BUILDS.put(project.in(real), snapshot);
+        return snapshot.modules();
     }
 
     private Path realDirectory() {
@@ -72,11 +69,7 @@ public final class ProjectModules {
                             + " got "
                             + project.directory());
         }
-        try {
-            return Path.of(project.directory()).toRealPath();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> Path.of(project.directory()).toRealPath());
     }
 
     private static ProjectModule chooseModuleToRun(Path root, List<ProjectModule> modules) {

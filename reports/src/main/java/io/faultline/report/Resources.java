@@ -1,0 +1,20 @@
+package io.faultline.report;
+
+import java.io.IOException;
+/// Reads the texts that are bundled with Faultline.
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+
+public final class Resources {
+
+    private Resources() {}
+
+    /// @param name as for [Class#getResourceAsStream]
+    public static String text(Class<?> neighbour, String name) {
+        try (var in = neighbour.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(name + " cannot be read", e);
+        }
+    }
+}
