@@ -6,6 +6,7 @@ import io.faultline.scenario.guidance.Feedback;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
@@ -26,7 +27,7 @@ public record Guidance(
     }
 
     /// Formats settings as shell-quoted `--set` arguments, each preceded by a space.
-    public static String arguments(SequencedMap<String, String> settings) {
+    public static String arguments(Map<String, String> settings) {
         return settings.entrySet().stream()
                 .map(it -> " --set " + ShellWords.quoted(it.getKey() + "=" + it.getValue()))
                 .collect(Collectors.joining());

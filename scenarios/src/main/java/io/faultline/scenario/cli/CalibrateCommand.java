@@ -22,16 +22,13 @@ import io.faultline.scenario.tune.ScenarioTextEditor;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 /// Implements `faultline calibrate`, which tests whether latencies measured in a real system match
 /// those that a scenario predicts, and suggests timeouts that would explain a difference. Without
@@ -47,9 +44,8 @@ import java.util.concurrent.Callable;
             "Without --measured, runs the programs of a scenario once without faults, and prints"
                     + " their processor time as cpu settings. The exit code is 2 if none served"
                     + " requests."
-        },
-        mixinStandardHelpOptions = true)
-final class CalibrateCommand implements Callable<Integer> {
+        })
+final class CalibrateCommand extends Subcommand {
 
     private static final int MAX_RUNS_PER_CANDIDATE = 20;
 
@@ -122,8 +118,6 @@ final class CalibrateCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints one JSON object.")
     private boolean json;
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         if (measured == null) {
@@ -132,9 +126,7 @@ final class CalibrateCommand implements Callable<Integer> {
         if (emit != null) {
             throw new UsageException("--emit applies only without --measured");
         }
-        if (runs < 1) {
-            throw new UsageException("--runs must be at least 1; got " + runs);
-        }
+        UsageException.requireAtLeast(1, "--runs", runs);
         var written = source.written();
         var what = Optional.ofNullable(metric).orElseGet(() -> metric(written.scenario()));
         var prediction = new LatencyPredictor(jobs.engine(), what);
@@ -154,7 +146,7 @@ final class CalibrateCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new UsageException(e);
         }
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         if (predicted.length == 0) {
             out.println(
                     "%s: %s produced no %s sample to compare with"
@@ -200,7 +192,7 @@ final class CalibrateCommand implements Callable<Integer> {
                     "a model needs --measured=FILE, the latencies of the real system");
         }
         for (var option : List.of("--column", "--unit", "--rows", "--metric", "--runs", "--page")) {
-            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+            if (hasOption(option)) {
                 throw new UsageException(option + " applies only with --measured=FILE");
             }
         }
@@ -209,7 +201,7 @@ final class CalibrateCommand implements Callable<Integer> {
         }
         var run = Run.of(CpuCalibration.measurementScenario(scenario), "", Version.text());
         var calibration = CpuCalibration.of(programs, run.remains().cpu());
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         if (calibration.costsByProgram().isEmpty() && !json) {
             out.println(
                     scenario.name()
@@ -245,12 +237,7 @@ final class CalibrateCommand implements Callable<Integer> {
     private double[] readMeasuredTimes() {
         var problems = new Problems();
         var place = Place.whole("--measured");
-        var err = spec.commandLine().getErr();
-        var inputs =
-                new DataFiles(
-                        Optional.of(Path.of("")),
-                        problems,
-                        remark -> err.println("faultline: " + remark));
+        var inputs = new DataFiles(Optional.of(Path.of("")), problems, this::printNote);
         var options = new LinkedHashMap<String, String>();
         Optional.ofNullable(column).ifPresent(name -> options.put("column", name));
         Optional.ofNullable(series).ifPresent(words -> options.put("series", words));

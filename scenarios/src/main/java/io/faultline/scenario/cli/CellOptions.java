@@ -57,9 +57,7 @@ final class CellOptions {
     /// @param repeat the number of seeds per cell, starting at the scenario's seed
     ParameterSweep.Plan planSweep(
             ScenarioSource source, Scenario scenario, List<Axis> axes, int repeat) {
-        if (repeat < 1) {
-            throw new UsageException("--repeat must be at least 1; got " + repeat);
-        }
+        UsageException.requireAtLeast(1, "--repeat", repeat);
         var text = source.source();
         var plan =
                 ParameterSweep.Plan.of(

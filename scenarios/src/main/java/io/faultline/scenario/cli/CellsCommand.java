@@ -16,15 +16,12 @@ import io.faultline.scenario.sweep.ParameterSweep;
 import io.faultline.scenario.sweep.SweepReport.Fault;
 
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -32,7 +29,7 @@ import java.util.function.Supplier;
 /// The base class of commands, such as `tune`, that run a scenario for many cells (combinations of
 /// setting values) with the same seeds. It holds their shared options and drives the [Campaign]; a
 /// subclass supplies the planner and the reports.
-abstract class CellsCommand implements Callable<Integer> {
+abstract class CellsCommand extends Subcommand {
 
     @Mixin private ScenarioSource source;
     @Mixin private CellOptions cells;
@@ -43,8 +40,6 @@ abstract class CellsCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Prints ${COMMAND-NAME}.json instead of the summary.")
     private boolean json;
-
-    @Spec private CommandSpec spec;
 
     /// The command-specific parts of a campaign.
     ///
@@ -102,10 +97,6 @@ abstract class CellsCommand implements Callable<Integer> {
 
     final LocalEngine localEngine() {
         return jobs.engine();
-    }
-
-    final void printNote(String text) {
-        spec.commandLine().getErr().println("faultline: " + text);
     }
 
     /// Plans the cells and their seeds. If none can run, prints the reasons and returns empty.
@@ -171,7 +162,7 @@ abstract class CellsCommand implements Callable<Integer> {
                 json ? asJson.get() : asText.get(),
                 exitCode,
                 () -> {
-                    var err = spec.commandLine().getErr();
+                    var err = stderr();
                     fault.ifPresent(it -> {
                         err.println("faultline: " + it.finding());
                         err.println("reproduce: " + it.replayCommand());

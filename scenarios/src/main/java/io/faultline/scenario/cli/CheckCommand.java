@@ -12,20 +12,16 @@ import io.faultline.scenario.execution.SystemRuntime;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 /// `faultline check`: says whether a scenario can be run, without running it, or whether it can be
 /// repeated, by running it twice.
 @Command(
         name = "check",
-        description = "Validates a scenario without running it, and prints all errors.",
-        mixinStandardHelpOptions = true)
-final class CheckCommand implements Callable<Integer> {
+        description = "Validates a scenario without running it, and prints all errors.")
+final class CheckCommand extends Subcommand {
 
     @Mixin private ScenarioSource source;
 
@@ -49,8 +45,6 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints one JSON object.")
     private boolean json;
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() {
         var scenario = source.read();
@@ -72,9 +66,7 @@ final class CheckCommand implements Callable<Integer> {
                             .with("virtualTime", scenario.phases().end()));
             return Exit.OK;
         }
-        spec.commandLine()
-                .getOut()
-                .printf(
+        stdout().printf(
                         "%s is valid: %s, %s, %s, %s of virtual time%n",
                         scenario.name(),
                         Quantity.count(scenario.topology().partitions(), "shard"),
@@ -93,9 +85,7 @@ final class CheckCommand implements Callable<Integer> {
             say(scenario, repetition);
         }
         if (!repetition.isSame()) {
-            spec.commandLine()
-                    .getErr()
-                    .println(
+            stderr().println(
                             "reproduce: ./faultline check %s --determinism --seed %s"
                                     .formatted(source.arguments(), scenario.seed()));
         }
@@ -103,7 +93,7 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private void say(Scenario scenario, DeterminismCheck repetition) {
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         var run = scenario.name() + ", seed " + scenario.seed();
         if (repetition.isSame()) {
             out.println(run + ": identical, " + words(repetition.first()));
@@ -124,7 +114,7 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private void say(String what, Divergence divergence) {
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         out.println("first divergent " + what + ": index " + divergence.index());
         out.println("  first   " + words(divergence.first()));
         out.println("  second  " + words(divergence.second()));
@@ -177,6 +167,6 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private void print(JsonObject found) {
-        spec.commandLine().getOut().print(found.toIndentedJson());
+        stdout().print(found.toIndentedJson());
     }
 }

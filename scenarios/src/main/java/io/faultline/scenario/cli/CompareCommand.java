@@ -7,16 +7,13 @@ import io.faultline.scenario.compare.ComparedMetric;
 import io.faultline.scenario.compare.Comparison;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /// Implements `faultline compare`, which compares the stored results of two runs, searches or
 /// sweeps, and reports a regression through its exit code.
@@ -29,9 +26,8 @@ import java.util.concurrent.Callable;
                     + " more severe verdict, or a --fail-if condition is true. It is 2 if there was"
                     + " nothing to compare, or if such a condition is true but not statistically"
                     + " significant."
-        },
-        mixinStandardHelpOptions = true)
-final class CompareCommand implements Callable<Integer> {
+        })
+final class CompareCommand extends Subcommand {
 
     @Parameters(
             index = "0",
@@ -73,8 +69,6 @@ final class CompareCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints one JSON object.")
     private boolean json;
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         try {
@@ -88,9 +82,7 @@ final class CompareCommand implements Callable<Integer> {
                 OwnFile.checkReplaceable(page);
                 WholeFile.write(page, comparison.toHtml());
             }
-            spec.commandLine()
-                    .getOut()
-                    .print(json ? comparison.toJson(Version.text()) : comparison.toText());
+            stdout().print(json ? comparison.toJson(Version.text()) : comparison.toText());
             return comparison.exitCode();
         } catch (IllegalArgumentException e) {
             throw new UsageException(e);

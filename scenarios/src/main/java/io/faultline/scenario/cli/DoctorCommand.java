@@ -7,13 +7,10 @@ import io.faultline.supervisor.Supervisor;
 import io.faultline.supervisor.arch.Abi;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 /// `faultline doctor`: says what this installation runs on, and what would make it faster.
@@ -21,17 +18,14 @@ import java.util.stream.Collectors;
         name = "doctor",
         description =
                 "Prints the Java installation and the servers in use, and how to make Faultline"
-                        + " faster.",
-        mixinStandardHelpOptions = true)
-final class DoctorCommand implements Callable<Integer> {
+                        + " faster.")
+final class DoctorCommand extends Subcommand {
 
     private static final double GIB = 1 << 30;
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() {
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         var runtime = Runtime.getRuntime();
         out.println("faultline    " + Version.text());
         out.println("JDK          " + Runtime.version() + ", " + System.getProperty("java.home"));

@@ -101,11 +101,8 @@ final class EngineOptions {
                                 new UsageException(
                                         "--engine must be embedded or spark; got '%s'"
                                                 .formatted(engine)));
-        try {
-            return new Both(provider.engine(Optional.ofNullable(master)), here);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(e);
-        }
+        return UsageException.wrapInvalidArgument(
+                () -> new Both(provider.engine(Optional.ofNullable(master)), here));
     }
 
     private Optional<Engine.Provider> findProvider() {

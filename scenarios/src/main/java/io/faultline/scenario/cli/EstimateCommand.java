@@ -14,15 +14,12 @@ import io.faultline.scenario.store.InterimReportWriter;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,9 +34,8 @@ import java.util.function.Supplier;
                     + " get closer to the event are branched into many continuations.",
             "The exit code is 0 regardless of the probability, or 2 if the event occurred in no"
                     + " run."
-        },
-        mixinStandardHelpOptions = true)
-final class EstimateCommand implements Callable<Integer> {
+        })
+final class EstimateCommand extends Subcommand {
 
     @Mixin private ScenarioSource source;
 
@@ -97,8 +93,6 @@ final class EstimateCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints one JSON object.")
     private boolean json;
 
-    @Spec private CommandSpec spec;
-
     private Path directory;
 
     @Override
@@ -108,14 +102,12 @@ final class EstimateCommand implements Callable<Integer> {
         try {
             found = estimate(scenario);
         } catch (CancellationException _) {
-            spec.commandLine()
-                    .getErr()
-                    .println(
+            stderr().println(
                             "to continue, repeat the command with --resume "
                                     + ShellWords.quoted(directory.toString()));
             return Exit.INTERRUPTED;
         }
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         if (json) {
             out.print(json(scenario, found));
         } else {
@@ -146,7 +138,7 @@ final class EstimateCommand implements Callable<Integer> {
                 var found = estimate(scenario, peril, made);
                 writeReport(buildReport(scenario, Optional.of(found), true));
                 made.markComplete();
-                Results.list(directory, spec.commandLine().getErr());
+                Results.list(directory, stderr());
                 return found;
             }
         } catch (IllegalArgumentException e) {
@@ -184,7 +176,7 @@ final class EstimateCommand implements Callable<Integer> {
                     peril,
                     split,
                     Version.text(),
-                    Results.moveReporter(spec.commandLine().getErr()));
+                    Results.moveReporter(stderr()));
         }
         others.checkStoredVersions(resume, SplittingLog.readVersionStamp(resume));
         return SplittingLog.resume(resume, scenario, peril, split, Version.text());
@@ -204,12 +196,17 @@ final class EstimateCommand implements Callable<Integer> {
         long all = (long) runs * repeat * (plain ? 1 : peril.levels());
         try (var ticker =
                 new Ticker(
-                        spec.commandLine().getErr(),
+                        stderr(),
                         progress.progressStyle(),
-                        () -> progress(made.get(), all),
+                        () -> HowFar.ofRuns("estimate", made.get(), all),
                         () -> interrupted.set(true))) {
             return estimate(
-                    scenario, peril, log, count, () -> progress(made.get(), all).words(), ticker);
+                    scenario,
+                    peril,
+                    log,
+                    count,
+                    () -> HowFar.ofRuns("estimate", made.get(), all).words(),
+                    ticker);
         }
     }
 
@@ -242,14 +239,6 @@ final class EstimateCommand implements Callable<Integer> {
             writeReport(soFar.get());
             throw e;
         }
-    }
-
-    private static HowFar progress(long made, long of) {
-        return HowFar.of(
-                made,
-                of,
-                "estimate " + made + "/" + Quantity.count(of, "run"),
-                "{\"runs\":" + made + ",\"of\":" + of + "}");
     }
 
     private static void printEstimate(Scenario scenario, RareEventEstimate found, PrintWriter out) {

@@ -23,16 +23,13 @@ import io.faultline.scenario.remedy.RemedySearch;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
@@ -51,9 +48,8 @@ import java.util.function.BooleanSupplier;
             "The exit code is 0 if a violation was explained, 2 if the run has no violation, and 5"
                     + " if it diverges from a run that this version recorded."
         },
-        modelTransformer = ScenarioSource.OptionalName.class,
-        mixinStandardHelpOptions = true)
-final class ExplainCommand implements Callable<Integer> {
+        modelTransformer = ScenarioSource.OptionalName.class)
+final class ExplainCommand extends Subcommand {
 
     private static final int FEWEST_LINES = 5;
 
@@ -143,8 +139,6 @@ final class ExplainCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints one JSON object.")
     private boolean json;
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         check();
@@ -153,7 +147,7 @@ final class ExplainCommand implements Callable<Integer> {
         }
         source.defaultToLatestFailure();
         var meant = source.read();
-        var err = spec.commandLine().getErr();
+        var err = stderr();
         boolean analyses = hasAnalysisOption() || hasOption("--budget") && !remedies;
         var stored =
                 analyses || seeksRemedies(meant)
@@ -191,10 +185,6 @@ final class ExplainCommand implements Callable<Integer> {
                         : ProgramExplanation.of(result.comparedWith(source.passingRuns()));
         Results.prepare(folder == null ? Results.folder(meant.scenario().name()) : folder);
         return explain(meant, original, subject.get(), evidence);
-    }
-
-    private boolean hasOption(String name) {
-        return spec.commandLine().getParseResult().hasMatchedOption(name);
     }
 
     private boolean hasAnalysisOption() {
@@ -245,7 +235,7 @@ final class ExplainCommand implements Callable<Integer> {
                         results.resolve("explain.html"),
                         explanation.toHtml(meant.command(), advice));
 
-        Results.list(results, spec.commandLine().getErr());
+        Results.list(results, stderr());
         var shown = isBrief() ? explanation.toBriefText(meant.command(), lines, advice) : text;
         print(json ? data : Launcher.rewriteReproduceLines(Path.of(""), shown), page);
     }
@@ -254,12 +244,8 @@ final class ExplainCommand implements Callable<Integer> {
         if (rolls != null && rolls < 1) {
             throw new UsageException("--rolls must be at least 1; got " + rolls);
         }
-        if (pairs < 0) {
-            throw new UsageException("--pairs must be at least 0; got " + pairs);
-        }
-        if (lines < FEWEST_LINES) {
-            throw new UsageException("--lines must be at least " + FEWEST_LINES + "; got " + lines);
-        }
+        UsageException.requireAtLeast(0, "--pairs", pairs);
+        UsageException.requireAtLeast(FEWEST_LINES, "--lines", lines);
         if (window != null && !window.isPositive()) {
             throw new UsageException("--window must be greater than 0");
         }
@@ -285,9 +271,9 @@ final class ExplainCommand implements Callable<Integer> {
                 };
         try (var ticker =
                 new Ticker(
-                        spec.commandLine().getErr(),
+                        stderr(),
                         progress.progressStyle(),
-                        () -> progress(trials.runs() + asked.get()),
+                        () -> HowFar.ofRuns("explain", trials.runs() + asked.get()),
                         engine::interrupt)) {
             var result = original.run().result();
             var advice = Advice.of(result, findRemedies(meant, result, subject, engine, isOver));
@@ -300,7 +286,7 @@ final class ExplainCommand implements Callable<Integer> {
             var report = new ExplainReport(explanation, advice, meant.command(), lines);
             var results = makeDirectory(meant);
             var page = write(report, results);
-            Results.list(results, spec.commandLine().getErr());
+            Results.list(results, stderr());
             ticker.silence();
             boolean isInterrupted = ticker.isInterrupted();
             var text = isBrief() ? report.briefText() : report.text();
@@ -372,10 +358,6 @@ final class ExplainCommand implements Callable<Integer> {
         return hasOption("--budget") ? RerunLimits.NONE : RerunLimits.of(meant.scenario());
     }
 
-    private static HowFar progress(int runs) {
-        return HowFar.of("explain " + Quantity.count(runs, "run"), "{\"runs\":" + runs + "}");
-    }
-
     private Path makeDirectory(RunSource.Meant meant) throws IOException {
         if (folder == null) {
             return Results.newFolder(meant.scenario().name(), "explained");
@@ -399,9 +381,7 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private void print(String text, Path page) {
-        var out = spec.commandLine().getOut();
-        out.print(text);
-        out.flush();
+        printNow(text);
         progress.printHint("results: " + page);
     }
 }

@@ -8,16 +8,13 @@ import io.faultline.scenario.export.ExportFormat;
 import org.apache.commons.io.output.WriterOutputStream;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 
 /// Implements `faultline export`, which converts stored results to Perfetto, Prometheus,
 /// OpenMetrics or CSV format.
@@ -27,9 +24,8 @@ import java.util.concurrent.Callable;
             "Exports stored results in a format that other tools read.",
             "perfetto: the timeline of a run, for ui.perfetto.dev. prometheus and openmetrics: the"
                     + " metric values. csv: the stored metric values of each run."
-        },
-        mixinStandardHelpOptions = true)
-final class ExportCommand implements Callable<Integer> {
+        })
+final class ExportCommand extends Subcommand {
 
     @Parameters(
             index = "0",
@@ -50,8 +46,6 @@ final class ExportCommand implements Callable<Integer> {
             description = "The output file. Default: standard output.")
     private Path out;
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         if (!Files.exists(results)) {
@@ -62,19 +56,15 @@ final class ExportCommand implements Callable<Integer> {
         if (out == null) {
             var printed =
                     WriterOutputStream.builder()
-                            .setWriter(spec.commandLine().getOut())
+                            .setWriter(stdout())
                             .setCharset(StandardCharsets.UTF_8)
                             .get();
-            format.write(results, printed, this::note);
+            format.write(results, printed, this::printNote);
             printed.flush();
         } else {
             OwnFile.checkReplaceable(out);
-            WholeFile.write(out, to -> format.write(results, to, this::note));
+            WholeFile.write(out, to -> format.write(results, to, this::printNote));
         }
         return Exit.OK;
-    }
-
-    private void note(String text) {
-        spec.commandLine().getErr().println("faultline: " + text);
     }
 }

@@ -15,13 +15,12 @@ import io.faultline.scenario.format.Names;
 import io.faultline.scenario.log.HostLogs;
 import io.faultline.scenario.program.PrivateFiles;
 import io.faultline.scenario.search.GuidedScenarios;
+import io.faultline.toolchain.Directories;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,9 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 
 /// Implements `faultline files`, which replays a run and copies out the files of a simulated host
 /// as they were at a given virtual time, or just before and after a power failure.
@@ -42,9 +39,8 @@ import java.util.concurrent.Callable;
                     + " before and after a crash. SCENARIO is usually the results directory of a"
                     + " run or search.",
             "The exit code is 0, or 5 if the replay diverges from a run that this version recorded."
-        },
-        mixinStandardHelpOptions = true)
-final class FilesCommand implements Callable<Integer> {
+        })
+final class FilesCommand extends Subcommand {
 
     @Mixin private RunSource source;
     @Mixin private ProgressOptions progress;
@@ -76,8 +72,6 @@ final class FilesCommand implements Callable<Integer> {
                     "A new or empty directory. Default: a new directory in out/SCENARIO/files.")
     private Path directory;
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         checkOptions();
@@ -107,7 +101,7 @@ final class FilesCommand implements Callable<Integer> {
         }
         if (directory != null
                 && Files.isDirectory(directory)
-                && !listDirectory(directory).isEmpty()) {
+                && !Directories.listEntries(directory).isEmpty()) {
             throw new UsageException(
                     directory + " is not empty; choose another directory with --out");
         }
@@ -140,7 +134,7 @@ final class FilesCommand implements Callable<Integer> {
     }
 
     private int replayAndCopy(Meant meant, Path part, Path to) throws IOException {
-        var err = spec.commandLine().getErr();
+        var err = stderr();
         var request =
                 at == null
                         ? FileCopy.aroundCrash(host, crash, part)
@@ -163,7 +157,7 @@ final class FilesCommand implements Callable<Integer> {
         if (meant.isLost(run, err)) {
             return Exit.NOT_REPEATABLE;
         }
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         if (crash != null) {
             out.print(HostLogs.describeDiskLoss(diskLossAtCrash(run)));
         } else if (!Files.exists(part, LinkOption.NOFOLLOW_LINKS)) {
@@ -174,7 +168,7 @@ final class FilesCommand implements Callable<Integer> {
         for (var file : PrivateFiles.deleteCopies(part, privateFiles)) {
             out.println("left out, because it is private: " + part.relativize(file));
         }
-        for (var entry : listDirectory(part)) {
+        for (var entry : Directories.listEntries(part)) {
             Files.move(entry, to.resolve(entry.getFileName()));
         }
         out.println("files: " + to);
@@ -191,11 +185,5 @@ final class FilesCommand implements Callable<Integer> {
                                     host, Quantity.count(losses.size(), "power failure"), crash));
         }
         return losses.get(crash - 1);
-    }
-
-    private static List<Path> listDirectory(Path directory) throws IOException {
-        try (var entries = Files.list(directory)) {
-            return entries.toList();
-        }
     }
 }

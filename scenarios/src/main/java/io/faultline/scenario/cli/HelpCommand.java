@@ -10,9 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.Column.Overflow;
 import picocli.CommandLine.Help.TextTable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /// `faultline help`: what the program knows about itself.
@@ -29,9 +26,8 @@ import java.util.stream.Stream;
         description = {
             "Describes a command, a topic, or any name used in scenarios and results.",
             "For example: faultline help run, help faults, help crash, help network.latency"
-        },
-        mixinStandardHelpOptions = true)
-final class HelpCommand implements Callable<Integer> {
+        })
+final class HelpCommand extends Subcommand {
 
     private static final int LINE_WIDTH = 80;
     private static final int NAME_COLUMN_WIDTH = 26;
@@ -48,8 +44,6 @@ final class HelpCommand implements Callable<Integer> {
                             + " topics.")
     private List<String> words = new ArrayList<>();
 
-    @Spec private CommandSpec spec;
-
     /// Generated on first use, and only once: that takes most of the command's time.
     private List<ReferenceSection> searchableSections;
 
@@ -57,7 +51,7 @@ final class HelpCommand implements Callable<Integer> {
     public Integer call() {
         var commands = Main.commands();
         commands.setColorScheme(spec.commandLine().getColorScheme());
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         if (words.isEmpty()) {
             commands.usage(out);
             out.println();
@@ -91,8 +85,8 @@ final class HelpCommand implements Callable<Integer> {
 
     private void printList(String title, List<String> items) {
         if (!items.isEmpty()) {
-            spec.commandLine().getOut().println(title + ":");
-            items.forEach(item -> spec.commandLine().getOut().println("  " + item));
+            stdout().println(title + ":");
+            items.forEach(item -> stdout().println("  " + item));
         }
     }
 
@@ -200,7 +194,7 @@ final class HelpCommand implements Callable<Integer> {
     }
 
     private void print(ReferenceSection section) {
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         var colours = spec.commandLine().getColorScheme();
         out.println(colours.ansi().text("@|bold " + section.title() + "|@"));
         if (!section.introduction().isEmpty()) {

@@ -1,5 +1,7 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.report.text.Quantity;
+
 import java.util.OptionalDouble;
 
 /// How far something has got.
@@ -19,6 +21,16 @@ record HowFar(OptionalDouble part, String words, String json) {
     /// One that does not.
     static HowFar of(String words, String json) {
         return new HowFar(OptionalDouble.empty(), words, json);
+    }
+
+    /// The progress of a command that does not know how many runs it needs.
+    static HowFar ofRuns(String command, long runs) {
+        return of(command + " " + Quantity.count(runs, "run"), "{\"runs\":" + runs + "}");
+    }
+
+    static HowFar ofRuns(String command, long runs, long all) {
+        var words = command + " " + runs + "/" + Quantity.count(all, "run");
+        return of(runs, all, words, "{\"runs\":" + runs + ",\"of\":" + all + "}");
     }
 
     /// The words, after a bar if the end is known.

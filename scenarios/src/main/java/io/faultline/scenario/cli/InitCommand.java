@@ -17,10 +17,8 @@ import io.faultline.scenario.init.SeedCost;
 import io.faultline.scenario.preset.Presets;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.BufferedReader;
 import java.io.Console;
@@ -35,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 /// Implements `faultline init`, which writes a ready-to-run starter scenario: for the surrounding
 /// project, for an example service, or for a model of the user's system.
@@ -50,9 +47,8 @@ import java.util.concurrent.Callable;
                     + " missing options. With --program, writes a directory with an example Java"
                     + " service and client to replace with your code.",
             "For example: faultline init --like consul --shards 30 --machines 10 --zones 3"
-        },
-        mixinStandardHelpOptions = true)
-final class InitCommand implements Callable<Integer> {
+        })
+final class InitCommand extends Subcommand {
 
     private static final int DEFAULT_SHARDS = 30;
     private static final int DEFAULT_MACHINES = 10;
@@ -150,8 +146,6 @@ final class InitCommand implements Callable<Integer> {
                             + " timeouts.yaml.")
     private String from;
 
-    @Spec private CommandSpec spec;
-
     /// For shell completion.
     static final class PresetNames implements Iterable<String> {
         @Override
@@ -232,22 +226,18 @@ final class InitCommand implements Callable<Integer> {
     private int writeMeasuredScenario() throws IOException {
         checkPreset();
         file = requireAbsent(file == null ? Path.of("timeouts.yaml") : file);
-        var err = spec.commandLine().getErr();
         var problems = new Problems();
         var series =
                 new EmpiricalDistributionReader(
-                                new DataFiles(
-                                        Optional.of(Path.of("")),
-                                        problems,
-                                        it -> err.println("faultline: " + it)),
+                                new DataFiles(Optional.of(Path.of("")), problems, this::printNote),
                                 problems)
                         .readSeries(Place.whole("--from"), from)
                         .orElseThrow(
                                 () -> new UsageException(problems.sorted().getFirst().message()));
         if (like == null && series.subject() == LatencySeries.Subject.FLUSH) {
             like = "etcd";
-            err.println(
-                    "faultline: these are flushes of a disk, so the scenario is of etcd; choose"
+            printNote(
+                    "these are flushes of a disk, so the scenario is of etcd; choose"
                             + " another system with --like");
         }
         int members =
@@ -282,10 +272,10 @@ final class InitCommand implements Callable<Integer> {
         var tune =
                 "./faultline tune %s %s"
                         .formatted(ShellWords.quoted(file.toString()), scenario.tuneOptions());
-        scenario.assumption().ifPresent(it -> err.println("faultline: " + it));
+        scenario.assumption().ifPresent(this::printNote);
         Files.writeString(file, scenario.toYaml(), StandardOpenOption.CREATE_NEW);
-        spec.commandLine().getOut().println("written: " + file);
-        spec.commandLine().getOut().println("then:    " + Launcher.in(Path.of(""), tune));
+        stdout().println("written: " + file);
+        stdout().println("then:    " + Launcher.in(Path.of(""), tune));
         return Exit.OK;
     }
 
@@ -355,7 +345,7 @@ final class InitCommand implements Callable<Integer> {
     private int printNextSteps(
             Path written, Path scenario, Optional<String> options, boolean needsEpisodes)
             throws IOException {
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         var named = ShellWords.quoted(scenario.toString());
         out.println("written: " + written);
         var run = Launcher.in(Path.of(""), "./faultline run " + named);
@@ -399,9 +389,7 @@ final class InitCommand implements Callable<Integer> {
 
     private String prompt(BufferedReader terminal, String question, String usual)
             throws IOException {
-        var out = spec.commandLine().getOut();
-        out.print(question + " [" + usual + "] ");
-        out.flush();
+        printNow(question + " [" + usual + "] ");
         var answer = terminal.readLine();
         return answer == null || answer.isBlank() ? usual : answer.strip();
     }
@@ -423,11 +411,7 @@ final class InitCommand implements Callable<Integer> {
             taken.add("--zones " + zones);
         }
         if (!taken.isEmpty()) {
-            spec.commandLine()
-                    .getErr()
-                    .println(
-                            "faultline: no terminal to prompt on; using "
-                                    + String.join(" ", taken));
+            printNote("no terminal to prompt on; using " + String.join(" ", taken));
         }
     }
 

@@ -25,9 +25,7 @@ final class Jobs {
     /// How many runs are made at once.
     int threads() {
         int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-        if (threads < 1) {
-            throw new UsageException("--jobs must be at least 1; got " + threads);
-        }
+        UsageException.requireAtLeast(1, "--jobs", threads);
         return threads;
     }
 }

@@ -9,13 +9,10 @@ import io.faultline.scenario.lint.Remedy;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
-import java.util.concurrent.Callable;
 
 /// Implements `faultline lint`, which statically checks a scenario for contradictory settings, such
 /// as a timeout shorter than the operation it waits for, and prints a remedy for each.
@@ -25,9 +22,8 @@ import java.util.concurrent.Callable;
             "Finds contradictory settings without running the scenario, such as a timeout that is"
                     + " shorter than the operation it waits for.",
             "The exit code is 4 if there is a contradiction."
-        },
-        mixinStandardHelpOptions = true)
-final class LintCommand implements Callable<Integer> {
+        })
+final class LintCommand extends Subcommand {
 
     /// Values longer than this do not widen their column.
     private static final int MAX_COLUMN_WIDTH = 40;
@@ -37,14 +33,12 @@ final class LintCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints one JSON object.")
     private boolean json;
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() {
         var written = source.written();
         var found = LintRule.checkAll(written);
         var name = written.scenario().name();
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         if (json) {
             out.print(
                     new JsonObject()

@@ -17,10 +17,8 @@ import io.faultline.scenario.log.RecordedLog;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -28,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -41,9 +38,8 @@ import java.util.regex.PatternSyntaxException;
                     + " usually the results directory of a run. For a search, or a scenario file,"
                     + " the seed is replayed.",
             "The exit code is 0, or 5 if the replay diverges from a run that this version recorded."
-        },
-        mixinStandardHelpOptions = true)
-final class LogsCommand implements Callable<Integer> {
+        })
+final class LogsCommand extends Subcommand {
 
     @Mixin private RunSource source;
     @Mixin private ProgressOptions progress;
@@ -88,8 +84,6 @@ final class LogsCommand implements Callable<Integer> {
 
     @Option(names = "--fold", description = "Prints only the first frame of each stack trace.")
     private boolean fold;
-
-    @Spec private CommandSpec spec;
 
     private final LogClassifier classifier = new LogClassifier();
     private final FoldedLog foldedLog = new FoldedLog(this::print);
@@ -155,7 +149,7 @@ final class LogsCommand implements Callable<Integer> {
         if (!Inspection.isInspectable(meant.scenario())) {
             throw noProgramsError();
         }
-        var err = spec.commandLine().getErr();
+        var err = stderr();
         Run run;
         try (var watch =
                 new Watch(meant.scenario().phases().end(), err, progress.progressStyle())) {
@@ -175,7 +169,7 @@ final class LogsCommand implements Callable<Integer> {
         foldedLog.flush();
         var end = run.result().outcome().clock();
         if (end.isBefore(meant.scenario().asRun(run.result().trace()).phases().end())) {
-            spec.commandLine().getOut().flush();
+            stdout().flush();
             err.println(
                     "faultline: the run ended early, at %s; for the reason: %s"
                             .formatted(end, meant.command()));
@@ -196,7 +190,7 @@ final class LogsCommand implements Callable<Integer> {
             foldedLog.forwardOrBuffer(line, fold ? kind.part() : Part.MESSAGE);
         }
         if (hasSelectedHostLog()) {
-            pendingFaults.forEach(spec.commandLine().getOut()::println);
+            pendingFaults.forEach(stdout()::println);
             pendingFaults.clear();
         }
     }
@@ -207,7 +201,7 @@ final class LogsCommand implements Callable<Integer> {
 
     private void print(HostLine line) {
         if (pendingFaults.isEmpty() && hasSelectedHostLog()) {
-            spec.commandLine().getOut().println(line);
+            stdout().println(line);
         } else {
             pendingFaults.add(line);
         }

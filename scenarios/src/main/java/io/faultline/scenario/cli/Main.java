@@ -36,7 +36,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The command line.
@@ -225,10 +224,7 @@ public final class Main implements Runnable {
                 && unknown.getUnmatched().stream().anyMatch(it -> it.startsWith("--seeds"))) {
             err.println(
                     "faultline: run takes a single --seed; to run several: ./faultline search "
-                            + Stream.of(arguments)
-                                    .skip(1)
-                                    .map(ShellWords::quoted)
-                                    .collect(Collectors.joining(" ")));
+                            + ShellWords.joined(List.of(arguments).subList(1, arguments.length)));
         } else {
             err.println("faultline: " + misuse.getMessage());
             UnmatchedArgumentException.printSuggestions(misuse, err);
@@ -310,11 +306,7 @@ public final class Main implements Runnable {
     }
 
     private static int repeat(PrintWriter err, List<String> arguments) {
-        err.println(
-                "reproduce: ./faultline "
-                        + arguments.stream()
-                                .map(ShellWords::quoted)
-                                .collect(Collectors.joining(" ")));
+        err.println("reproduce: ./faultline " + ShellWords.joined(arguments));
         return Exit.INTERNAL;
     }
 

@@ -153,9 +153,7 @@ final class MuseumCommand implements Runnable {
                             defaultValue = "10",
                             description = "The number of seeds, starting at 1. Default: 10.")
                     int seeds) {
-        if (seeds < 1) {
-            throw new UsageException("--seeds must be at least 1; got " + seeds);
-        }
+        UsageException.requireAtLeast(1, "--seeds", seeds);
         var museum = Museum.load();
         var chosen =
                 names == null

@@ -4,9 +4,7 @@ import io.faultline.report.Unchecked;
 import io.faultline.scenario.index.ResultsIndex;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 /// Implements `faultline open`, which finds the newest HTML report in a results directory and opens
 /// it in the user's browser.
@@ -24,9 +21,8 @@ import java.util.concurrent.Callable;
         description = {
             "Opens the newest HTML report in the browser and prints its location.",
             "out/index.html lists all results and can also be opened."
-        },
-        mixinStandardHelpOptions = true)
-final class OpenCommand implements Callable<Integer> {
+        })
+final class OpenCommand extends Subcommand {
 
     private static final int MAX_DEPTH = 4;
 
@@ -38,8 +34,6 @@ final class OpenCommand implements Callable<Integer> {
             description = "A results directory or an HTML report. Default: out.")
     private Path place = ResultsIndex.DEFAULT_DIRECTORY;
 
-    @Spec private CommandSpec spec;
-
     OpenCommand() {
         this(new Browser.OfSystem(System.getProperty("os.name"), System.getenv()));
     }
@@ -50,7 +44,7 @@ final class OpenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var err = spec.commandLine().getErr();
+        var err = stderr();
         var page = findReport();
         if (page.isEmpty()) {
             err.println(
@@ -61,7 +55,7 @@ final class OpenCommand implements Callable<Integer> {
                                             : place + " does not exist"));
             return Exit.MISSING_SCENARIO;
         }
-        spec.commandLine().getOut().println(page.get());
+        stdout().println(page.get());
         if (!browser.open(page.get().toAbsolutePath().toString())) {
             err.println("faultline: cannot start a browser; open the report manually");
         }

@@ -3,7 +3,6 @@ package io.faultline.scenario.cli;
 import static java.util.stream.Collectors.joining;
 
 import io.faultline.kernel.Observation;
-import io.faultline.model.Definition;
 import io.faultline.model.Kind;
 import io.faultline.model.Protocol;
 import io.faultline.model.cluster.Topology;
@@ -210,7 +209,7 @@ public final class ReferencePages {
                                                         .map(ReferencePages::inlineCode)
                                                         .collect(joining(", ")),
                                                 it.concern().map(Kind::name).orElse("a warning"),
-                                                definitionText(it.getClass())))
+                                                SettingsReference.definitionText(it.getClass())))
                                 .toList()));
     }
 
@@ -291,7 +290,7 @@ public final class ReferencePages {
                 Stream.of(kind.getRecordComponents())
                         .map(part -> inlineCode(Kind.kebab(part.getName())))
                         .collect(joining(", ")),
-                definitionText(kind));
+                SettingsReference.definitionText(kind));
     }
 
     private static ReferenceSection messageSection() {
@@ -375,7 +374,7 @@ public final class ReferencePages {
                                 .map(rule ->
                                         List.of(
                                                 inlineCode(rule.name()),
-                                                definitionText(rule.getClass())))
+                                                SettingsReference.definitionText(rule.getClass())))
                                 .toList()));
     }
 
@@ -409,11 +408,6 @@ public final class ReferencePages {
         return List.of(
                 inlineCode(source.name()),
                 new ScenarioParser().parse(source, Map.of()).about().orElse(""));
-    }
-
-    private static String definitionText(Class<?> kind) {
-        var definition = kind.getAnnotation(Definition.class);
-        return definition == null ? "" : definition.value();
     }
 
     private static String inlineCode(String name) {

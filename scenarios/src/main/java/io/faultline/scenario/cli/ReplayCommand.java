@@ -12,16 +12,13 @@ import io.faultline.scenario.cli.DebugOptions.Replay;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /// `faultline replay`: one run again, with a log of what happened.
@@ -33,9 +30,8 @@ import java.util.stream.Stream;
             "The exit code is the verdict, or 5 if the run diverges from --fingerprint or from a"
                 + " run that this version recorded. For a run of another version, it says whether"
                 + " the same failure recurs."
-        },
-        mixinStandardHelpOptions = true)
-final class ReplayCommand implements Callable<Integer> {
+        })
+final class ReplayCommand extends Subcommand {
 
     @Mixin private RunSource source;
     @Mixin private ProgressOptions progress;
@@ -79,8 +75,6 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints one JSON object.")
     private boolean json;
 
-    @Spec private CommandSpec spec;
-
     /// An observation that is worth a sentence.
     private record Line(Trace.Entry entry, Narration said) {
         @Override
@@ -101,7 +95,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
         var meant = source.read();
         var demanded = demandedFingerprint();
-        var err = spec.commandLine().getErr();
+        var err = stderr();
         Replay replay;
         try (var watch =
                 new Watch(meant.scenario().phases().end(), err, progress.progressStyle())) {
@@ -112,7 +106,7 @@ final class ReplayCommand implements Callable<Integer> {
                         replay,
                         new RerunComparison(Optional.empty(), Optional.empty(), replay.run()),
                         Conclusion.INTERRUPTED);
-                spec.commandLine().getOut().flush();
+                stdout().flush();
                 return Exit.INTERRUPTED;
             }
         }
@@ -124,7 +118,7 @@ final class ReplayCommand implements Callable<Integer> {
                         ? new Conclusion(Conclusion.Status.DIVERGED, Exit.NOT_REPEATABLE)
                         : result.conclusion();
         print(replay, comparison, conclusion);
-        spec.commandLine().getOut().flush();
+        stdout().flush();
         comparison.print(err);
         if (comparison.hasDiverged() && debug.isDebugging()) {
             err.println(
@@ -160,7 +154,7 @@ final class ReplayCommand implements Callable<Integer> {
                                         .entityDetails()
                                         .map(it -> it.messages().trace())
                                         .orElse(run.result().trace()));
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         if (json) {
             out.print(json(replay, lines, comparison, conclusion));
             return;

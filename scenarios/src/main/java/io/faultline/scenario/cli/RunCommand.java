@@ -22,23 +22,19 @@ import io.faultline.scenario.store.RunResults;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /// `faultline run`: one scenario, one seed, one verdict.
 @Command(
         name = "run",
-        description = "Runs a scenario and checks its expectations. The exit code is the verdict.",
-        mixinStandardHelpOptions = true)
-final class RunCommand implements Callable<Integer> {
+        description = "Runs a scenario and checks its expectations. The exit code is the verdict.")
+final class RunCommand extends Subcommand {
 
     @Mixin private ScenarioSource source;
     @Mixin private ProgressOptions progress;
@@ -84,15 +80,13 @@ final class RunCommand implements Callable<Integer> {
     @Option(names = "--no-color", description = "Disables coloured output.")
     private boolean noColor;
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         var written = source.written();
         var read = written.scenario();
         var scenario = (seed == null ? read : read.withSeed(seed)).drawn();
         var replay = "./faultline run " + source.arguments() + " --seed " + scenario.seed();
-        var err = spec.commandLine().getErr();
+        var err = stderr();
         if (folder != null && CampaignDirectory.isCampaignDirectory(folder)) {
             throw new UsageException(
                     folder
@@ -127,7 +121,7 @@ final class RunCommand implements Callable<Integer> {
                 if (gauge == ProgressStyle.BAR && !Terminal.showsOutputImmediately()) {
                     watch.silence(); // or else the summary could come to stand behind the bar
                 }
-                watch.aside(() -> print(summary(run)));
+                watch.aside(() -> printNow(summary(run)));
             }
             // It depends on the machine, so it belongs to neither standard output nor the results.
             var uncharged = CpuCalibration.unchargedCpuWarning(run.remains().cpu());
@@ -143,7 +137,7 @@ final class RunCommand implements Callable<Integer> {
             Results.list(results, err);
             watch.silence();
             if (json) {
-                print(Files.readString(results.resolve("result.json")));
+                printNow(Files.readString(results.resolve("result.json")));
             }
             progress.printHint("results: " + results.resolve("report.html"));
             if (watch.isInterrupted()) {
@@ -209,12 +203,6 @@ final class RunCommand implements Callable<Integer> {
         return Launcher.rewriteReproduceLines(Path.of(""), text.toString());
     }
 
-    private void print(String text) {
-        var out = spec.commandLine().getOut();
-        out.print(text);
-        out.flush();
-    }
-
     private void write(String xml, OutputFileArgument file, Watch watch) throws IOException {
         var commandLine = spec.commandLine();
         var writer = file.standardStreamWriter(commandLine.getOut(), commandLine.getErr());
@@ -245,7 +233,7 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private void brokenDown(Exception failure) {
-        var err = spec.commandLine().getErr();
+        var err = stderr();
         if (isFailedWrite(failure)) {
             throw (UncheckedIOException) failure.getCause();
         }

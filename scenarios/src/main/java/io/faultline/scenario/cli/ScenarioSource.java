@@ -7,6 +7,7 @@ import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.program.ClassPath;
 
 import picocli.CommandLine.IModelTransformer;
@@ -161,13 +162,10 @@ final class ScenarioSource {
 
     private void findClasses() {
         if (hasClassPath()) {
-            try {
-                boolean isOfEnvironment = classPath.equals(System.getenv(ENVIRONMENT));
-                ClassPath.of(classPath, isOfEnvironment ? ENVIRONMENT : "--class-path")
-                        .installAsContextLoader();
-            } catch (IllegalArgumentException e) {
-                throw new UsageException(e);
-            }
+            var whence =
+                    classPath.equals(System.getenv(ENVIRONMENT)) ? ENVIRONMENT : "--class-path";
+            UsageException.wrapInvalidArgument(() -> ClassPath.of(classPath, whence))
+                    .installAsContextLoader();
         }
     }
 
@@ -237,10 +235,7 @@ final class ScenarioSource {
                 + classPathArgument()
                 + (swarm ? " --swarm" : "")
                 + (strict ? " --strict" : "")
-                + with(further).entrySet().stream()
-                        .map(set ->
-                                " --set " + ShellWords.quoted(set.getKey() + "=" + set.getValue()))
-                        .collect(Collectors.joining());
+                + Guidance.arguments(with(further));
     }
 
     /// The arguments of a command about results, which name the scenario and its settings

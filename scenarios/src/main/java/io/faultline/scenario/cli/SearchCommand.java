@@ -44,9 +44,7 @@ import io.faultline.scenario.worker.StartupReporter;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +56,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -69,9 +66,8 @@ import java.util.function.Consumer;
             "Runs a scenario with many seeds on all cores, and groups the failures.",
             "The exit code is the most severe one among all runs, in this order: 5, 70, 1, 3, 4, 2,"
                     + " 0."
-        },
-        mixinStandardHelpOptions = true)
-final class SearchCommand implements Callable<Integer> {
+        })
+final class SearchCommand extends Subcommand {
 
     /// After a crash, about this much work is repeated for its measurements.
     private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(5);
@@ -179,8 +175,6 @@ final class SearchCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Prints summary.json instead of the summary.")
     private boolean json;
-
-    @Spec private CommandSpec spec;
 
     private final Set<Signature> announced = ConcurrentHashMap.newKeySet();
 
@@ -335,10 +329,7 @@ final class SearchCommand implements Callable<Integer> {
                         machine.writeManifest(folder.path(), earlier > 0);
                         if (hasHosts && !here.isInterrupted()) {
                             failures.writeMissingResults(
-                                    found,
-                                    search.passingRuns(),
-                                    here,
-                                    spec.commandLine().getErr()::println);
+                                    found, search.passingRuns(), here, stderr()::println);
                         }
                         var report = shrink ? new Shrinks(here, shrinkBudget()).of(found) : found;
                         return write(
@@ -426,14 +417,12 @@ final class SearchCommand implements Callable<Integer> {
     private void remarkOnOthers(Search.Plan plan, CampaignDirectory results, RunLog log) {
         long others = log.size() - log.size(plan.seeds());
         if (others > 0) {
-            spec.commandLine()
-                    .getErr()
-                    .println(
-                            "faultline: ignoring %s in %s with seeds outside %s"
-                                    .formatted(
-                                            Quantity.count(others, "earlier run"),
-                                            results.path(),
-                                            plan.seeds()));
+            printNote(
+                    "ignoring %s in %s with seeds outside %s"
+                            .formatted(
+                                    Quantity.count(others, "earlier run"),
+                                    results.path(),
+                                    plan.seeds()));
         }
     }
 
@@ -467,9 +456,7 @@ final class SearchCommand implements Callable<Integer> {
         if (stable == null) {
             return OptionalLong.empty();
         }
-        if (stable < 1) {
-            throw new UsageException("--until-stable must be at least 1; got " + stable);
-        }
+        UsageException.requireAtLeast(1, "--until-stable", stable);
         return OptionalLong.of(stable);
     }
 

@@ -1,7 +1,6 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.report.text.Launcher;
-import io.faultline.report.text.Quantity;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.campaign.DirectoryLock;
@@ -12,16 +11,13 @@ import io.faultline.scenario.shrink.ShrinkReport;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// `faultline shrink`: the smallest scenario in which the same goes wrong.
@@ -33,9 +29,8 @@ import java.util.concurrent.atomic.AtomicInteger;
                 + " or a result.json.",
             "The exit code is 0 on success, 2 if the run held, and 5 if it diverges"
                     + " from a run that this version recorded."
-        },
-        mixinStandardHelpOptions = true)
-final class ShrinkCommand implements Callable<Integer> {
+        })
+final class ShrinkCommand extends Subcommand {
 
     @Mixin private RunSource source;
     @Mixin private Jobs jobs;
@@ -68,14 +63,12 @@ final class ShrinkCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints one JSON object.")
     private boolean json;
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         long start = System.nanoTime();
         var meant = source.read();
-        var out = spec.commandLine().getOut();
-        var err = spec.commandLine().getErr();
+
+        var err = stderr();
         var first = Run.of(meant.scenario(), meant.command(), Version.text());
         if (meant.isLost(first, err)) {
             return Exit.NOT_REPEATABLE;
@@ -103,10 +96,7 @@ final class ShrinkCommand implements Callable<Integer> {
                         new Ticker(
                                 err,
                                 progress.progressStyle(),
-                                () ->
-                                        HowFar.of(
-                                                "shrink " + Quantity.count(runs.get(), "run"),
-                                                "{\"runs\":" + runs + "}"),
+                                () -> HowFar.ofRuns("shrink", runs.get()),
                                 engine::interrupt)) {
             var shrunk =
                     Shrink.of(
@@ -125,13 +115,13 @@ final class ShrinkCommand implements Callable<Integer> {
             Results.list(results, err);
             ticker.silence();
             boolean isInterrupted = ticker.isInterrupted();
-            out.print(
+            printNow(
                     json
                             ? report.json()
                             : Exit.prefixIfInterrupted(isInterrupted)
                                     + Launcher.rewriteReproduceLines(
                                             Path.of(""), text(report, file)));
-            out.flush();
+
             progress.printHint("results: " + file.resolveSibling("shrunk.html"));
             var rules = meant.scenario().system().shrinkRules();
             if (rules.showsMessages()) {

@@ -1,6 +1,5 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.OutsideEvents;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.store.CampaignDirectory;
@@ -24,8 +23,7 @@ import java.util.Optional;
                     + " for each.",
             "The exit code is 0 even if runs fail, because a sweep is exploratory. It is 5 if a"
                     + " rerun diverged, and 65 if no combination of values is valid."
-        },
-        mixinStandardHelpOptions = true)
+        })
 final class SweepCommand extends CellsCommand {
 
     @Mixin private SeedShardOptions shards;
@@ -73,7 +71,7 @@ final class SweepCommand extends CellsCommand {
         return new Work(
                 new ParameterSweep(plan),
                 plan.completedRuns(log),
-                runs -> howFar(runs, plan.totalRuns()),
+                runs -> HowFar.ofRuns("sweep", runs, plan.totalRuns()),
                 (_, version, words) ->
                         new SweepReport(plan, log, version, OutsideEvents.NONE)
                                 .html(Optional.of(words)),
@@ -85,13 +83,5 @@ final class SweepCommand extends CellsCommand {
                     return commandOutput(
                             report::json, report::text, report.worstBrokenRun(), report.exitCode());
                 });
-    }
-
-    private static HowFar howFar(long runs, long of) {
-        return HowFar.of(
-                runs,
-                of,
-                "sweep " + runs + "/" + Quantity.count(of, "run"),
-                "{\"runs\":" + runs + ",\"of\":" + of + "}");
     }
 }

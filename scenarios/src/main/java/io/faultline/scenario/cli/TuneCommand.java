@@ -50,8 +50,7 @@ import java.util.function.Function;
             "The exit code is 0 if they are better or the current settings are already the best; 2"
                 + " if the improvement is not significant or they are worse in another respect; 4"
                 + " if no settings meet the goal."
-        },
-        mixinStandardHelpOptions = true)
+        })
 final class TuneCommand extends CellsCommand {
 
     /// A comma between the braces of a metric separates its tags.
@@ -186,9 +185,7 @@ final class TuneCommand extends CellsCommand {
         boolean ofPrograms = defaults.withoutVary().isPresent();
         int seeds = Objects.requireNonNullElse(repeat, defaults.seedsPerCell());
         int freshSeeds = Objects.requireNonNullElse(confirm, defaults.confirmationSeeds());
-        if (freshSeeds < 2) {
-            throw new UsageException("--confirm must be at least 2; got " + freshSeeds);
-        }
+        UsageException.requireAtLeast(2, "--confirm", freshSeeds);
 
         var reached =
                 UsageException.wrapInvalidArgument(

@@ -6,16 +6,13 @@ import io.faultline.scenario.Upgrade;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
-import java.util.concurrent.Callable;
 
 /// Implements `faultline upgrade`, which converts a scenario file from an older format version to
 /// the newest while preserving its meaning, comments and key order.
@@ -25,9 +22,8 @@ import java.util.concurrent.Callable;
             "Converts a faultline/v1 scenario to " + Scenario.API_VERSION + " and prints it.",
             "The result is the same scenario, with the defaults of faultline/v1 written out."
                     + " Comments and key order are preserved."
-        },
-        mixinStandardHelpOptions = true)
-final class UpgradeCommand implements Callable<Integer> {
+        })
+final class UpgradeCommand extends Subcommand {
 
     @Mixin private ScenarioSource source;
 
@@ -38,8 +34,6 @@ final class UpgradeCommand implements Callable<Integer> {
             names = "--in-place",
             description = "Overwrites the file instead of printing the result.")
     private boolean inPlace;
-
-    @Spec private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException {
@@ -59,14 +53,14 @@ final class UpgradeCommand implements Callable<Integer> {
                             + scenario.name()
                             + " is a bundled scenario");
         }
-        var err = spec.commandLine().getErr();
+        var err = stderr();
         var upgrade = Upgrade.of(scenario);
         if (upgrade.changes().isEmpty()) {
             err.println(
                     "faultline: %s already uses %s"
                             .formatted(scenario.name(), Scenario.API_VERSION));
             if (!inPlace) {
-                spec.commandLine().getOut().print(scenario.text());
+                stdout().print(scenario.text());
             }
             return Exit.OK;
         }
@@ -75,7 +69,7 @@ final class UpgradeCommand implements Callable<Integer> {
         if (inPlace) {
             replaceAtomically(Path.of(scenario.name()).toRealPath(), upgrade.upgradedText());
         } else {
-            spec.commandLine().getOut().print(upgrade.upgradedText());
+            stdout().print(upgrade.upgradedText());
         }
         return Exit.OK;
     }

@@ -21,4 +21,11 @@ final class UsageException extends RuntimeException {
             throw new UsageException(e);
         }
     }
+
+    /// Refuses a value of an option that is too small.
+    static void requireAtLeast(long least, String option, long value) {
+        if (value < least) {
+            throw new UsageException(option + " must be at least " + least + "; got " + value);
+        }
+    }
 }

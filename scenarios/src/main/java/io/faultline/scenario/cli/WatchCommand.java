@@ -9,9 +9,7 @@ import io.faultline.scenario.watch.WatchedScenario;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.net.BindException;
@@ -20,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 /// Implements `faultline watch`, which reruns or searches a scenario whenever its file is saved and
 /// serves the latest HTML report to the browser from a local port.
@@ -33,9 +30,8 @@ import java.util.concurrent.Callable;
                     + " the first failure.",
             "Files that the scenario refers to, and the classes of --class-path, are also watched."
                 + " Only browsers on the local machine can open the report. Press Ctrl-C to stop."
-        },
-        mixinStandardHelpOptions = true)
-final class WatchCommand implements Callable<Integer> {
+        })
+final class WatchCommand extends Subcommand {
 
     /// The bounds of the pause between two polls.
     private static final long MIN_PAUSE_MILLIS = 50;
@@ -83,8 +79,6 @@ final class WatchCommand implements Callable<Integer> {
             description = "The port on which to serve the report. Default: any free port.")
     private int port;
 
-    @Spec private CommandSpec spec;
-
     WatchCommand() {
         this(new Browser.OfSystem(System.getProperty("os.name"), System.getenv()));
     }
@@ -111,9 +105,7 @@ final class WatchCommand implements Callable<Integer> {
                         new WatchSession(
                                 watchedScenario(), port, Version.text(), this::printLine)) {
             if (!noBrowser && !browser.open(watching.pageUrl().toString())) {
-                spec.commandLine()
-                        .getErr()
-                        .println("faultline: cannot start a browser; open the address manually");
+                printNote("cannot start a browser; open the address manually");
             }
             while (true) {
                 long start = System.nanoTime();
@@ -132,7 +124,7 @@ final class WatchCommand implements Callable<Integer> {
     }
 
     private void printLine(String line) {
-        var out = spec.commandLine().getOut();
+        var out = stdout();
         out.println(line);
         out.flush();
     }

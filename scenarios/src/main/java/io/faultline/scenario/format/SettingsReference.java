@@ -146,7 +146,8 @@ public final class SettingsReference {
                 definitionText(kind));
     }
 
-    private static String definitionText(Class<?> type) {
+    /// The definition of a type; empty if it has none.
+    public static String definitionText(Class<?> type) {
         var definition = type.getAnnotation(Definition.class);
         return definition == null ? "" : definition.value();
     }
