@@ -1,9 +1,10 @@
 package io.faultline.report;
 
 import java.io.IOException;
-/// Reads the texts that are bundled with Faultline.
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+
+/// Reads the texts that are bundled with Faultline.
 
 public final class Resources {
 

@@ -1,9 +1,10 @@
 package io.faultline.report;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+
 /// Turns an [IOException] into an [UncheckedIOException]. Commons IO has the same only since 2.12,
 /// and a user's project may pin an older release.
-import java.io.UncheckedIOException;
 
 public final class Unchecked {
 

@@ -1,7 +1,6 @@
 package io.faultline.scenario.execution;
 
 import io.faultline.jdk.GuestJvm;
-import io.faultline.kernel.Progress;
 import io.faultline.kernel.SimTime;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.execution.JdwpConnection.Packet;
@@ -91,18 +90,13 @@ public final class DebugServer implements AutoCloseable {
     /// suspended worker cannot stop its run.
     void notifyWatcher(SimulationHandle running, Run.Watcher watcher) {
         var debugged =
-                new SimulationHandle() {
-                    @Override
-                    public Progress progress() {
-                        return running.progress();
-                    }
-
-                    @Override
-                    public void interrupt() {
-                        running.interrupt();
-                        close();
-                    }
-                };
+                SimulationHandle.of(
+                        running::progress,
+                        () -> "",
+                        () -> {
+                            running.interrupt();
+                            close();
+                        });
         watcher.runs(debugged);
         simulation.complete(debugged);
     }

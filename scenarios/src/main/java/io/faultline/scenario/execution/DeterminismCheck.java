@@ -107,7 +107,7 @@ public record DeterminismCheck(
         var other = new FutureTask<>(() -> run.apply(Agenda.HEAP));
         Thread.ofPlatform().name("with-" + Agenda.HEAP).start(other);
         var one = run.apply(Agenda.LADDER);
-        var two = uninterrupted(() -> result(other));
+        var two = result(other);
         return new DeterminismCheck(
                 Side.of(one),
                 Side.of(two),
@@ -116,10 +116,9 @@ public record DeterminismCheck(
                 false);
     }
 
-    private static SimulationOutput result(FutureTask<SimulationOutput> run)
-            throws InterruptedException {
+    private static SimulationOutput result(FutureTask<SimulationOutput> run) {
         try {
-            return run.get();
+            return Uninterruptibly.await(run::get);
         } catch (ExecutionException e) {
             throw new IllegalStateException("the rerun failed with an error", e.getCause());
         }
@@ -213,10 +212,7 @@ public record DeterminismCheck(
         void prepare(Simulation simulation) {}
 
         final void await() {
-            uninterrupted(() -> {
-                thread.join();
-                return null;
-            });
+            Uninterruptibly.join(thread);
             if (broken != null) {
                 throw broken;
             }
@@ -288,7 +284,7 @@ public record DeterminismCheck(
         private void hand() {
             var full = filling;
             filling = new ArrayList<>();
-            uninterrupted(() -> {
+            Uninterruptibly.await(() -> {
                 batches.put(full);
                 return null;
             });
@@ -297,7 +293,7 @@ public record DeterminismCheck(
         /// The next event; nothing if there is none.
         Optional<Event> next() {
             while (!over && read == reading.size()) {
-                reading = uninterrupted(batches::take);
+                reading = Uninterruptibly.await(batches::take);
                 read = 0;
                 over = reading.isEmpty();
             }
@@ -307,30 +303,9 @@ public record DeterminismCheck(
         void giveUp() {
             givenUp = true;
             while (!over) {
-                over = uninterrupted(batches::take).isEmpty();
+                over = Uninterruptibly.await(batches::take).isEmpty();
             }
             await();
-        }
-    }
-
-    private interface Waiting<T> {
-        T await() throws InterruptedException;
-    }
-
-    private static <T> T uninterrupted(Waiting<T> waiting) {
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return waiting.await();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 }

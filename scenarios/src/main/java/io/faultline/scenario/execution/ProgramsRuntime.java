@@ -93,7 +93,9 @@ final class ProgramsRuntime extends SystemRuntime {
     SimulationHandle handle(World world) {
         var simulation = world.network().simulation();
         return SimulationHandle.of(
-                simulation, new StartupProgress(programs.hosts(), simulation)::describe);
+                simulation::progress,
+                new StartupProgress(programs.hosts(), simulation)::describe,
+                simulation::interrupt);
     }
 
     @Override

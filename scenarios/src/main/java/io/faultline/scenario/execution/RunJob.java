@@ -1,7 +1,6 @@
 package io.faultline.scenario.execution;
 
 import io.faultline.kernel.Agenda;
-import io.faultline.kernel.Progress;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.runtime.LoaderPool;
@@ -93,7 +92,7 @@ record RunJob(
                 LoaderPool.run(
                                 () ->
                                         simulateWithoutCleanup(
-                                                it -> watcher.accept(new Saving(it)), stops),
+                                                it -> watcher.accept(saving(it)), stops),
                                 SimulationOutput::haveAllThreadsStopped)
                         .orElseThrow(TaintedJvmException::new);
         if (remains.haveAllThreadsStopped()) {
@@ -114,22 +113,14 @@ record RunJob(
 
     /// Saves the instrumented classes at an interrupt, because a worker that does not stop in time
     /// is killed.
-    private record Saving(SimulationHandle simulation) implements SimulationHandle {
-        @Override
-        public String startingHosts() {
-            return simulation.startingHosts();
-        }
-
-        @Override
-        public Progress progress() {
-            return simulation.progress();
-        }
-
-        @Override
-        public void interrupt() {
-            simulation.interrupt();
-            TransformedClasses.saveAllInBackground();
-        }
+    private static SimulationHandle saving(SimulationHandle simulation) {
+        return SimulationHandle.of(
+                simulation::progress,
+                simulation::startingHosts,
+                () -> {
+                    simulation.interrupt();
+                    TransformedClasses.saveAllInBackground();
+                });
     }
 
     /// Runs the simulation, and leaves its programs in memory.

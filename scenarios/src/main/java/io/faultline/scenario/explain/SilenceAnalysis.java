@@ -338,15 +338,6 @@ final class SilenceAnalysis {
                         .isPresent();
     }
 
-    private Optional<Trace.Entry> lastMatchingEntry(int before, Predicate<Object> wanted) {
-        for (int i = before - 1; i >= 0; i--) {
-            if (wanted.test(trace.get(i).what())) {
-                return Optional.of(trace.get(i));
-            }
-        }
-        return Optional.empty();
-    }
-
     // Outages during the wait.
 
     /// A period in which a node was down.
@@ -398,10 +389,11 @@ final class SilenceAnalysis {
 
     private Optional<Outage> latestOutage(
             int since, Trace.Entry effect, Predicate<Object> end, Predicate<Object> begin) {
-        return lastMatchingEntry(effect.index(), end)
+        return CausalChain.last(trace, effect.index(), end)
                 .filter(up -> up.index() >= since)
                 .flatMap(up ->
-                        lastMatchingEntry(up.index(), begin).map(down -> new Outage(down, up)));
+                        CausalChain.last(trace, up.index(), begin)
+                                .map(down -> new Outage(down, up)));
     }
 
     // Lost and delayed messages.
@@ -457,7 +449,7 @@ final class SilenceAnalysis {
         var told = (MessageDelivered) later.what();
         if (wait.isAwaitedMessage(told.message(), told.from(), told.to())) {
             travelled +=
-                    lastMatchingEntry(later.index(), what -> isRequest(what, wait))
+                    CausalChain.last(trace, later.index(), what -> isRequest(what, wait))
                             .filter(entry -> entry.index() > since)
                             .map(entry -> ((MessageDelivered) entry.what()).delay().toNanos())
                             .orElse(0L);
@@ -474,7 +466,7 @@ final class SilenceAnalysis {
     private long dueNanos(Wait wait, int since, Trace.Entry later) {
         var last = trace.get(since);
         if (wait.awaitedKind() != MessageKind.HEARTBEAT) {
-            return lastMatchingEntry(later.index() + 1, what -> isRequest(what, wait))
+            return CausalChain.last(trace, later.index() + 1, what -> isRequest(what, wait))
                     .map(entry -> sendTime(entry).nanos())
                     .filter(asked -> asked >= last.time().nanos())
                     .orElse(last.time().nanos());
@@ -533,7 +525,8 @@ final class SilenceAnalysis {
 
     /// Whether some message took about as long before a fault began.
     private boolean wasAsSlowBeforeFault(Blow strike, Duration took) {
-        return lastMatchingEntry(
+        return CausalChain.last(
+                        trace,
                         strike.injectionEntry().index(),
                         what ->
                                 what instanceof MessageDelivered before

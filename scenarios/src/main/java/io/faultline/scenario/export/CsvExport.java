@@ -4,16 +4,15 @@ import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
 
 import io.faultline.model.Kind;
-import io.faultline.scenario.format.CsvFormulaEscaping;
 import io.faultline.scenario.store.StoredRuns;
 import io.faultline.scenario.store.StoredRuns.Row;
+import io.faultline.scenario.sweep.SweepTables;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalDouble;
 import java.util.function.Consumer;
 
 /// Exports stored results as CSV, with one row per run and the columns of a sweep's `runs.csv`.
@@ -35,15 +34,16 @@ final class CsvExport {
                 .ifPresent(cell -> head.addAll(cell.variedSettings().sequencedKeySet()));
         head.addAll(List.of("seed", "answer", "exit_code", "signature", "fingerprint"));
         head.addAll(runs.numberNames());
-        writeLine(csv, head);
+        SweepTables.line(csv, head);
         for (var cell : runs.cells()) {
             for (var row : cell.rows()) {
                 var line = new ArrayList<>(List.of(Integer.toString(cell.number())));
                 line.addAll(cell.unquotedValues());
                 line.addAll(toCells(row));
                 runs.numberNames()
-                        .forEach(name -> line.add(formatNumber(runs.measuredValue(row, name))));
-                writeLine(csv, line);
+                        .forEach(name ->
+                                line.add(SweepTables.number(runs.measuredValue(row, name))));
+                SweepTables.line(csv, line);
             }
         }
         csv.flush();
@@ -56,20 +56,5 @@ final class CsvExport {
                 Integer.toString(row.exitCode()),
                 row.signature(),
                 row.fingerprint());
-    }
-
-    private static void writeLine(CsvWriter csv, List<String> fields) {
-        csv.writeRecord(fields.stream().map(CsvFormulaEscaping::escape).toList());
-    }
-
-    /// Whole numbers without a point, others with all of their digits.
-    private static String formatNumber(OptionalDouble number) {
-        if (number.isEmpty()) {
-            return "";
-        }
-        double value = number.getAsDouble();
-        return value == Math.rint(value) && Math.abs(value) < 1L << 53
-                ? Long.toString((long) value)
-                : Double.toString(value);
     }
 }

@@ -1,6 +1,5 @@
 package io.faultline.scenario.preset;
 
-import io.faultline.report.Resources;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Names;
@@ -14,6 +13,9 @@ import io.faultline.scenario.format.Yaml.Sequence;
 import io.faultline.scenario.format.YamlReader;
 import io.faultline.scenario.format.YamlWriter;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,10 +78,16 @@ public final class Presets {
     }
 
     static Mapping readResource(String resource) {
-        var problems = new Problems();
-        return (Mapping)
-                YamlReader.read(resource, Resources.text(Presets.class, resource), problems)
-                        .orElseThrow(() -> new IllegalStateException(problems.sorted().toString()));
+        try (var in = Presets.class.getResourceAsStream(resource)) {
+            var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            var problems = new Problems();
+            return (Mapping)
+                    YamlReader.read(resource, text, problems)
+                            .orElseThrow(
+                                    () -> new IllegalStateException(problems.sorted().toString()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the presets cannot be read", e);
+        }
     }
 
     static String unknownPresetMessage(String name) {

@@ -6,13 +6,9 @@ import io.faultline.toolchain.Directories;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitOption;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -209,33 +205,7 @@ public final class PrivateFiles {
     }
 
     private static List<Path> filesBelow(Path root) throws IOException {
-        var files = new ArrayList<Path>();
-        var visitor =
-                new SimpleFileVisitor<Path>() {
-                    @Override
-                    public FileVisitResult preVisitDirectory(
-                            Path directory, BasicFileAttributes ignored) {
-                        return !directory.equals(root)
-                                        && (isNamed(directory, PACKAGE_DIRECTORIES)
-                                                || ProjectView.isHidden(directory))
-                                ? FileVisitResult.SKIP_SUBTREE
-                                : FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                        if (attributes.isRegularFile() && Files.isReadable(file)) {
-                            files.add(file);
-                        }
-                        return FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult visitFileFailed(Path file, IOException e) {
-                        return FileVisitResult.CONTINUE; // Nothing can copy it either.
-                    }
-                };
-        Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor);
-        return files;
+        return Directories.listReadableFiles(
+                root, it -> isNamed(it, PACKAGE_DIRECTORIES) || ProjectView.isHidden(it));
     }
 }

@@ -5,8 +5,11 @@ import io.faultline.model.Setting;
 import io.faultline.model.runtime.RestartOn;
 import io.faultline.model.runtime.cpu.CpuSettings;
 import io.faultline.model.runtime.net.Alias;
+import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.Key;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.Unbinder;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.toolchain.Library;
@@ -366,46 +369,10 @@ public record ProgramSettings(
 
     /// A program that specifies only its main class.
     public static ProgramSettings of(String main) {
-        return new ProgramSettings(
-                Optional.empty(),
-                Optional.of(main),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Map.of(),
-                Map.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        var settings = Unbinder.any(Map.of("main", main));
+        return new Binder(new Problems())
+                .bind(ProgramSettings.class, settings, "program")
+                .orElseThrow();
     }
 
     /// The hosts that run the program, given its name.

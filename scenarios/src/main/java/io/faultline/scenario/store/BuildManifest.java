@@ -1,5 +1,6 @@
 package io.faultline.scenario.store;
 
+import io.faultline.report.Unchecked;
 import io.faultline.report.WholeFile;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Printable;
@@ -9,26 +10,16 @@ import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
 import io.faultline.scenario.program.ImageLookup;
 import io.faultline.scenario.program.ProgramCode;
+import io.faultline.toolchain.Directories;
 import io.faultline.toolchain.FileHashes;
 import io.faultline.toolchain.image.ImageStore;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitOption;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -113,54 +104,24 @@ public record BuildManifest(List<Entry> files) {
     private static Stream<Entry> hashInput(ProgramInput input) {
         var root = input.path();
         boolean isDirectory = Files.isDirectory(root);
-        var files = isDirectory ? filesUnder(root).stream().sorted() : Stream.of(root);
+        var files = isDirectory ? filesUnder(root).sorted() : Stream.of(root);
         return files.filter(file -> !CommandOutput.isCurrent(file))
                 .map(file -> hashEntry(input, isDirectory ? root : root.getParent(), file));
     }
 
     private static Entry hashEntry(ProgramInput input, Path root, Path file) {
         return new Entry(
-                input.role() + "/" + root.relativize(file), displayPath(file), hashFile(file));
+                input.role() + "/" + root.relativize(file),
+                displayPath(file),
+                Unchecked.get(() -> hashFile(file)));
     }
 
     /// A directory of a project may contain its repository and Faultline's own results, which
     /// change without the build changing.
-    private static List<Path> filesUnder(Path root) {
-        var found = new ArrayList<Path>();
-        var visitor =
-                new SimpleFileVisitor<Path>() {
-                    @Override
-                    public FileVisitResult preVisitDirectory(
-                            Path directory, BasicFileAttributes ignored) {
-                        return !directory.equals(root)
-                                        && (directory.endsWith(".git")
-                                                || containsRunResults(directory))
-                                ? FileVisitResult.SKIP_SUBTREE
-                                : FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                        if (attributes.isRegularFile()
-                                && Files.isReadable(file)
-                                && !isIndexOfResults(file)) {
-                            found.add(file);
-                        }
-                        return FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult visitFileFailed(Path file, IOException e) {
-                        return FileVisitResult.CONTINUE;
-                    }
-                };
-        try {
-            Files.walkFileTree(
-                    root, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor);
-            return found;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static Stream<Path> filesUnder(Path root) {
+        Predicate<Path> isSkipped = it -> it.endsWith(".git") || containsRunResults(it);
+        return Unchecked.get(() -> Directories.listReadableFiles(root, isSkipped)).stream()
+                .filter(it -> !isIndexOfResults(it));
     }
 
     private static boolean containsRunResults(Path directory) {
@@ -173,32 +134,20 @@ public record BuildManifest(List<Entry> files) {
                 && file.getFileName().toString().startsWith("index.");
     }
 
-    private static String hashFile(Path file) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256");
-            return file.toString().endsWith(".jar") && tryDigestJarEntries(file, digest)
-                    ? HexFormat.of().formatHex(digest.digest())
-                    : FileHashes.sha256(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
-    }
-
     /// Hashes a jar by the names, sizes and checksums of its entries, so rebuilding the same
     /// classes changes nothing, and large jars are hashed quickly.
-    ///
-    /// @return whether the file is a jar
-    private static boolean tryDigestJarEntries(Path file, MessageDigest digest) throws IOException {
+    private static String hashFile(Path file) throws IOException {
+        if (!file.toString().endsWith(".jar")) {
+            return FileHashes.sha256(file);
+        }
         try (var jar = new ZipFile(file.toFile())) {
-            jar.stream()
-                    .sorted(Comparator.comparing(ZipEntry::getName))
-                    .map(it -> it.getName() + " " + it.getSize() + " " + it.getCrc() + "\n")
-                    .forEach(line -> digest.update(line.getBytes(StandardCharsets.UTF_8)));
-            return true;
+            return FileHashes.sha256(
+                    jar.stream()
+                            .sorted(Comparator.comparing(ZipEntry::getName))
+                            .map(it -> it.getName() + " " + it.getSize() + " " + it.getCrc() + "\n")
+                            .collect(Collectors.joining()));
         } catch (ZipException _) {
-            return false;
+            return FileHashes.sha256(file);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.faultline.scenario.store;
 
 import io.faultline.report.Unchecked;
+import io.faultline.scenario.execution.Uninterruptibly;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -54,16 +55,6 @@ public final class PeriodicWriter implements AutoCloseable {
     /// Stops the writer thread and waits for it to end.
     public void stop() {
         stopSignal.countDown();
-        boolean called = false;
-        while (writerThread.isAlive()) {
-            try {
-                writerThread.join();
-            } catch (InterruptedException _) {
-                called = true;
-            }
-        }
-        if (called) {
-            Thread.currentThread().interrupt();
-        }
+        Uninterruptibly.join(writerThread);
     }
 }

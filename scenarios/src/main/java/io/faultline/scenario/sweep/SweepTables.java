@@ -178,11 +178,13 @@ public record SweepTables(ParameterSweep.Plan plan, RunLog log, SweepCells cells
         return CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(out);
     }
 
-    private static void line(CsvWriter csv, List<String> fields) {
+    /// Writes a line whose fields no spreadsheet takes for formulas.
+    public static void line(CsvWriter csv, List<String> fields) {
         csv.writeRecord(fields.stream().map(CsvFormulaEscaping::escape).toList());
     }
 
-    private static String number(OptionalDouble value) {
+    /// A number for a field; empty if there is none.
+    public static String number(OptionalDouble value) {
         return value.isPresent() ? number(value.getAsDouble()) : "";
     }
 

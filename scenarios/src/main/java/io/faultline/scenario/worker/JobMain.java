@@ -57,7 +57,7 @@ public final class JobMain {
     public static void main(String[] args) throws IOException, InterruptedException {
         var out = new FileOutputStream(FileDescriptor.out);
         System.setOut(System.err); // Other output must not corrupt the stream of results.
-        var answers = WorkerSerialization.openOutput(new BufferedOutputStream(out));
+        var answers = new WorkerSerialization.Out(new BufferedOutputStream(out));
         answers.flush();
         // Ctrl-C and timeout(1) signal a whole process group. The parent JVM interrupts the job,
         // and ends this JVM by closing its input.
@@ -107,7 +107,7 @@ public final class JobMain {
 
     /// Reads the parent JVM's messages, and exits when the parent closes the stream.
     private void readParentMessages() {
-        try (var in = WorkerSerialization.openInput(new BufferedInputStream(System.in))) {
+        try (var in = new WorkerSerialization.In(new BufferedInputStream(System.in))) {
             while (true) {
                 var said = in.readObject();
                 if (said instanceof WorkerJob<?> job) {

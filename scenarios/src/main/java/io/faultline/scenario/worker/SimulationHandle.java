@@ -29,11 +29,11 @@ public interface SimulationHandle {
 
     /// A handle to a simulation in this JVM.
     static SimulationHandle of(Simulation simulation) {
-        return of(simulation, () -> "");
+        return of(simulation::progress, () -> "", simulation::interrupt);
     }
 
-    /// The same for a simulation of programs.
-    static SimulationHandle of(Simulation simulation, Supplier<String> startingHosts) {
+    static SimulationHandle of(
+            Supplier<Progress> progress, Supplier<String> startingHosts, Runnable interrupt) {
         return new SimulationHandle() {
             @Override
             public String startingHosts() {
@@ -42,12 +42,12 @@ public interface SimulationHandle {
 
             @Override
             public Progress progress() {
-                return simulation.progress();
+                return progress.get();
             }
 
             @Override
             public void interrupt() {
-                simulation.interrupt();
+                interrupt.run();
             }
         };
     }

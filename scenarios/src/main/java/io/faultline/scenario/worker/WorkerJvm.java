@@ -68,12 +68,11 @@ final class WorkerJvm implements AutoCloseable {
         stderrReader = Thread.ofPlatform().daemon().name("complaints").start(this::readStderr);
         try {
             toWorker =
-                    WorkerSerialization.openOutput(
+                    new WorkerSerialization.Out(
                             new BufferedOutputStream(process.getOutputStream()));
             toWorker.flush();
             fromWorker =
-                    WorkerSerialization.openInput(
-                            new BufferedInputStream(process.getInputStream()));
+                    new WorkerSerialization.In(new BufferedInputStream(process.getInputStream()));
         } catch (IOException e) {
             throw lostJvmException(e);
         }

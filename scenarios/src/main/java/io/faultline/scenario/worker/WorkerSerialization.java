@@ -33,16 +33,6 @@ final class WorkerSerialization {
 
     private WorkerSerialization() {}
 
-    /// Opens a stream that writes values for another JVM.
-    static Out openOutput(OutputStream stream) throws IOException {
-        return new Out(stream);
-    }
-
-    /// Opens a stream that reads values from another JVM.
-    static In openInput(InputStream stream) throws IOException {
-        return new In(stream);
-    }
-
     /// Replaces values by their serialisation proxies while writing.
     static final class Out extends ObjectOutputStream {
 

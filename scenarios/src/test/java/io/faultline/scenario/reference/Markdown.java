@@ -1,10 +1,11 @@
 package io.faultline.scenario.reference;
 
 import java.util.List;
-/// Renders a page for `docs/reference`.
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+
+/// Renders a page for `docs/reference`.
 
 final class Markdown {
 

@@ -2,6 +2,7 @@ package io.faultline.toolchain;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,8 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /// Lists the contents of directories.
 public final class Directories {
@@ -52,5 +55,38 @@ public final class Directories {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    /// The readable regular files below a directory, also behind links, in no particular order.
+    ///
+    /// @param isSkipped tells the directories below it that are not entered
+    public static List<Path> listReadableFiles(Path root, Predicate<Path> isSkipped)
+            throws IOException {
+        var files = new ArrayList<Path>();
+        var visitor =
+                new SimpleFileVisitor<Path>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(
+                            Path directory, BasicFileAttributes ignored) {
+                        return !directory.equals(root) && isSkipped.test(directory)
+                                ? FileVisitResult.SKIP_SUBTREE
+                                : FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                        if (attributes.isRegularFile() && Files.isReadable(file)) {
+                            files.add(file);
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFileFailed(Path file, IOException e) {
+                        return FileVisitResult.CONTINUE; // Nothing else can read it either.
+                    }
+                };
+        Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor);
+        return files;
     }
 }

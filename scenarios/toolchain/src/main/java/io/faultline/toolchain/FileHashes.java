@@ -61,8 +61,11 @@ public final class FileHashes {
     }
 
     public static String sha256(String text) {
-        return HexFormat.of()
-                .formatHex(newSha256Digest().digest(text.getBytes(StandardCharsets.UTF_8)));
+        return sha256(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static String sha256(byte[] bytes) {
+        return HexFormat.of().formatHex(newSha256Digest().digest(bytes));
     }
 
     private static synchronized FileHashes shared() {

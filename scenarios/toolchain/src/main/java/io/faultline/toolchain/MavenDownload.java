@@ -9,11 +9,8 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.ZipInputStream;
 
@@ -102,7 +99,7 @@ record MavenDownload(String version, String sha256) {
                     repository,
                     e instanceof UnknownHostException ? "unknown host" : e.getMessage());
         }
-        var actual = sha256(zip);
+        var actual = FileHashes.sha256(zip);
         if (!actual.equals(sha256)) {
             throw downloadError(
                     repository, "its SHA-256 is %s instead of %s".formatted(actual, sha256));
@@ -116,14 +113,6 @@ record MavenDownload(String version, String sha256) {
                 "libraries are resolved by Maven, which is not installed, and Maven %s cannot be fetched from %s: %s; put mvn on the PATH, or set %s to a mirror of Maven Central"
                         .formatted(version, repository, cause, MIRROR_VARIABLE)
                         .replaceAll("//[^/@\\s]*@", "//"));
-    }
-
-    static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /// The checksum has shown that the entries are those of the release.

@@ -42,7 +42,7 @@ class MavenDownloadTest {
             out.write(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
         }
         zip = bytes.toByteArray();
-        download = new MavenDownload("1.0", MavenDownload.sha256(zip));
+        download = new MavenDownload("1.0", FileHashes.sha256(zip));
         mirror = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         mirror.createContext(
                 "/maven2/org/apache/maven/apache-maven/1.0/apache-maven-1.0-bin.zip",
