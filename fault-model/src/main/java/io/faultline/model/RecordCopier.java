@@ -59,14 +59,7 @@ public final class RecordCopier {
         @SuppressWarnings("unchecked")
         var type = (Class<R>) record.getClass();
         var shape = SHAPES.get(type);
-        var arguments = new Object[shape.accessors.length];
-        try {
-            for (int i = 0; i < arguments.length; i++) {
-                arguments[i] = shape.accessors[i].invoke(record);
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new AssertionError(e);
-        }
+        var arguments = components(record);
         for (int i = 0; i < changes.length; i += 2) {
             int at = shape.componentNames.indexOf(changes[i]);
             if (at < 0) {
@@ -75,6 +68,20 @@ public final class RecordCopier {
             arguments[at] = changes[i + 1];
         }
         return construct(type, arguments);
+    }
+
+    /// The values of all components of a record, in order.
+    public static Object[] components(Record record) {
+        var accessors = SHAPES.get(record.getClass()).accessors;
+        var values = new Object[accessors.length];
+        try {
+            for (int i = 0; i < values.length; i++) {
+                values[i] = accessors[i].invoke(record);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new AssertionError(e);
+        }
+        return values;
     }
 
     /// Creates a record through its canonical constructor.

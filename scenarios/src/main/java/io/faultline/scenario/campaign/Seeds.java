@@ -7,6 +7,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /// A set of seeds, in ascending order. Written `7`, `1..1000`, `0x10..0x1f`, or several of these
 /// with commas between them.
@@ -173,6 +175,11 @@ public record Seeds(List<Range> ranges, int part, int parts, int block) implemen
         return count == Long.MAX_VALUE
                 ? count
                 : count / cycle * block + Math.clamp(count % cycle - (part - 1L) * block, 0, block);
+    }
+
+    /// The seeds in order, made as they are needed.
+    public Stream<Long> stream() {
+        return StreamSupport.stream(spliterator(), false);
     }
 
     @Override

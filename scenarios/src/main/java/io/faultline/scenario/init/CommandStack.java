@@ -191,7 +191,8 @@ public final class CommandStack implements Stack {
 
     @Override
     public Map<String, Object> settings(boolean isReplicated) {
-        var program = ScenarioDraft.mapOf("command", escapeDollarSigns(project.startCommand()));
+        var program =
+                ScenarioDraft.mapOf("command", ProgramDraft.escapeWords(project.startCommand()));
         if (!projectDirectory.equals(scenarioDirectory)) {
             program.put(
                     "directory",
@@ -205,7 +206,7 @@ public final class CommandStack implements Stack {
         program.put(
                 "before",
                 project.setupCommands().stream()
-                        .map(it -> Map.of("command", escapeDollarSigns(it)))
+                        .map(it -> Map.of("command", ProgramDraft.escapeWords(it)))
                         .toList());
         var variables = new LinkedHashMap<>(environment);
         variables.replaceAll((_, value) -> ProgramDraft.escapeDollarSigns(value));
@@ -225,10 +226,6 @@ public final class CommandStack implements Stack {
             programs.put(service.host(), settings);
         }
         return ScenarioDraft.mapOf("programs", programs);
-    }
-
-    private static List<String> escapeDollarSigns(List<String> words) {
-        return words.stream().map(ProgramDraft::escapeDollarSigns).toList();
     }
 
     @Override

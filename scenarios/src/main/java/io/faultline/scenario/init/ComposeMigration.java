@@ -42,7 +42,7 @@ record ComposeMigration(ComposeService service, List<String> command) {
     /// The entry under `programs`. A service that connects only on demand may have no dependencies,
     /// but its migration needs the databases.
     Map<String, Object> programSettings(List<Stack.Database> databases) {
-        var words = command.stream().map(ProgramDraft::escapeDollarSigns).toList();
+        var words = ProgramDraft.escapeWords(command);
         var settings = ScenarioDraft.mapOf("before", List.of(Map.of("command", words)));
         if (service.dependsOn().isEmpty()) {
             settings.put("depends_on", databases.stream().map(Stack.Database::host).toList());

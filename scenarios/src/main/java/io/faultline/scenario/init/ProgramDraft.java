@@ -364,4 +364,8 @@ final class ProgramDraft {
     static String escapeDollarSigns(String text) {
         return text.replace("$", "$$");
     }
+
+    static List<String> escapeWords(List<String> words) {
+        return words.stream().map(ProgramDraft::escapeDollarSigns).toList();
+    }
 }

@@ -201,7 +201,7 @@ public final class Survey {
                 "properties",
                 DriverClassPath.systemProperties(true),
                 "arguments",
-                arguments.stream().map(ProgramDraft::escapeDollarSigns).toList());
+                ProgramDraft.escapeWords(arguments));
     }
 
     static String formatSeconds(Duration time) {

@@ -115,7 +115,7 @@ record TestPlacement(SystemAccess access, Path scenarioDirectory) {
         boolean isClient = access.compose().orElseThrow().testServices().contains(service);
         var name = ComposePrograms.programName(service.name());
         var program = isClient ? ScenarioDraft.mapOf() : ScenarioDraft.mapOf("like", name);
-        var words = escape(new TestCommand(test, access).withPath(path));
+        var words = ProgramDraft.escapeWords(new TestCommand(test, access).withPath(path));
         program.put("entrypoint", words.subList(0, 1));
         program.put("command", words.subList(1, words.size()));
         var volumes =
@@ -161,7 +161,7 @@ record TestPlacement(SystemAccess access, Path scenarioDirectory) {
 
     private TestClient onHost(ProjectTest test) {
         var command = new TestCommand(test, access);
-        var program = ScenarioDraft.mapOf("command", escape(command.onHost()));
+        var program = ScenarioDraft.mapOf("command", ProgramDraft.escapeWords(command.onHost()));
         if (!projectPath().isEmpty()) {
             program.put("directory", projectPath());
         }
@@ -202,9 +202,5 @@ record TestPlacement(SystemAccess access, Path scenarioDirectory) {
     private String projectPath() {
         return ProgramDraft.escapeDollarSigns(
                 "" + scenarioDirectory.relativize(access.directory()));
-    }
-
-    private static List<String> escape(List<String> words) {
-        return words.stream().map(ProgramDraft::escapeDollarSigns).toList();
     }
 }

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /// Turns a [ScenarioTest] into one test for each seed.
 final class ScenarioExtension implements TestTemplateInvocationContextProvider {
@@ -55,7 +54,7 @@ final class ScenarioExtension implements TestTemplateInvocationContextProvider {
                                 .formatted(
                                         context.getRequiredTestMethod().getName(),
                                         context.getUniqueId().hashCode()));
-        return StreamSupport.stream(seeds.spliterator(), false)
+        return seeds.stream()
                 .map(seed ->
                         new SeedTest(
                                 scenario,

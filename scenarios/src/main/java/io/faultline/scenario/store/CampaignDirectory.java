@@ -311,7 +311,8 @@ public record CampaignDirectory(Path path, Kind kind) {
         WholeFile.writeDurably(path.resolve(name), content);
     }
 
-    private void write(String name, String text) throws IOException {
+    /// The same for a text.
+    public void write(String name, String text) throws IOException {
         write(name, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 

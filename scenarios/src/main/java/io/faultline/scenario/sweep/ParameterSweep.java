@@ -28,7 +28,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /// The [Planner] behind `faultline sweep`: runs a scenario for many combinations of setting values,
 /// called cells. Every cell runs with the same seeds, so that differences come from the settings
@@ -155,7 +154,7 @@ public final class ParameterSweep implements Planner {
 
         /// The runs of a cell with some seeds.
         public Stream<Task> tasks(Cell cell, Seeds seeds) {
-            return StreamSupport.stream(seeds.spliterator(), false)
+            return seeds.stream()
                     .map(seed ->
                             new Task(
                                     cell.number(),
@@ -178,7 +177,7 @@ public final class ParameterSweep implements Planner {
         public long completedRuns(RunLog log) {
             return cells.stream()
                     .flatMapToLong(cell ->
-                            StreamSupport.stream(seeds(cell).spliterator(), false)
+                            seeds(cell).stream()
                                     .mapToLong(seed -> log.has(cell.number(), seed) ? 1 : 0))
                     .sum();
         }

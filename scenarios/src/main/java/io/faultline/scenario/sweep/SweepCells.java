@@ -18,7 +18,6 @@ import java.util.OptionalDouble;
 import java.util.SequencedCollection;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /// What the runs of a sweep have found, cell by cell.
 ///
@@ -62,8 +61,7 @@ public final class SweepCells {
     /// The records of a cell, in the order of their seeds.
     static Stream<RunRecord> records(
             ParameterSweep.Plan plan, ParameterSweep.Cell cell, RunLog log) {
-        return StreamSupport.stream(plan.seeds(cell).spliterator(), false)
-                .flatMap(seed -> log.find(cell.number(), seed).stream());
+        return plan.seeds(cell).stream().flatMap(seed -> log.find(cell.number(), seed).stream());
     }
 
     /// The cells, in order.

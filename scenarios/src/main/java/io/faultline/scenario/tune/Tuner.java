@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /// The [Planner] behind `faultline tune`: searches candidate settings for those that meet the goals
 /// at the lowest cost, using a racing algorithm.
@@ -149,7 +148,7 @@ public final class Tuner implements Planner {
             // The campaign asks for them while it holds its lock.
             candidates.stream().filter(it -> !it.isPruned()).forEach(TuningCandidate::forecast);
         }
-        this.seeds = StreamSupport.stream(plan.cells().seeds().spliterator(), false).toList();
+        this.seeds = plan.cells().seeds().stream().toList();
     }
 
     private TuningCandidate createCandidate(ParameterSweep.Cell cell, int runs) {

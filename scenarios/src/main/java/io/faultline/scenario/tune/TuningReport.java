@@ -21,7 +21,6 @@ import io.faultline.scenario.sweep.ParameterSweep;
 import io.faultline.scenario.sweep.SweepReport;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -264,10 +263,10 @@ public final class TuningReport {
     /// Writes all result files except the run log, which already exists.
     public void write(CampaignDirectory folder) throws IOException {
         if (tunedScenario().isPresent()) {
-            write(folder, "tuned.yaml", tunedScenario().get());
+            folder.write("tuned.yaml", tunedScenario().get());
         }
-        write(folder, TuningPage.NAME, renderPage(Optional.empty()));
-        write(folder, folder.resultsFile().getFileName().toString(), json());
+        folder.write(TuningPage.NAME, renderPage(Optional.empty()));
+        folder.write(folder.resultsFile().getFileName().toString(), json());
     }
 
     /// Renders `tune.html`.
@@ -275,11 +274,6 @@ public final class TuningReport {
     /// @param howFar a description of the progress, if tuning is still running
     public String renderPage(Optional<String> howFar) {
         return new TuningPage(this, tuner, comparison(), howFar).html();
-    }
-
-    private static void write(CampaignDirectory folder, String name, String text)
-            throws IOException {
-        folder.write(name, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private String describeGoals() {

@@ -13,9 +13,9 @@ import io.faultline.scenario.watch.WatchedScenario.SeedRange;
 
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Runs seeds as a search does until one fails, but stores nothing and confirms nothing in a fresh
 /// JVM. It has an engine of its own, because an engine keeps the classes that it has loaded.
@@ -54,20 +54,8 @@ final class SeedSearch implements Activity {
 
     /// @param listener is told at once of the first inconclusive seed, and of the failure
     /// @return the first failure to end; empty if there is none, or the search was cancelled
-    Optional<RunRecord> run(Iterator<Long> seeds, Consumer<RunRecord> listener) {
-        var tasks =
-                new Iterator<Task>() {
-                    @Override
-                    public boolean hasNext() {
-                        return seeds.hasNext();
-                    }
-
-                    @Override
-                    public Task next() {
-                        long seed = seeds.next();
-                        return template.with(seed, Task.isSampled(seed, Task.SAMPLED));
-                    }
-                };
+    Optional<RunRecord> run(Stream<Long> seeds, Consumer<RunRecord> listener) {
+        var tasks = seeds.map(it -> template.with(it, Task.isSampled(it, Task.SAMPLED))).iterator();
         engine.run(tasks, record -> add(record, listener));
         synchronized (this) {
             return failure;

@@ -7,6 +7,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.TextLine;
 import io.faultline.kernel.Trace;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.runtime.UnsupportedInSimulation;
 
 import java.io.IOException;
@@ -17,12 +18,8 @@ import java.io.OutputStream;
 import java.io.Serial;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Optional;
 
@@ -92,59 +89,16 @@ final class WorkerSerialization {
     /// @param type the name of the record's class
     private record Parts(String type, Object[] componentValues) implements Sent {
 
-        private static final ClassValue<Shape> SHAPE_CACHE =
-                new ClassValue<>() {
-                    @Override
-                    protected Shape computeValue(Class<?> type) {
-                        return Shape.of(type);
-                    }
-                };
-
-        private record Shape(Constructor<?> constructor, Method... accessors) {
-
-            static Shape of(Class<?> type) {
-                var components = type.getRecordComponents();
-                var types =
-                        Arrays.stream(components)
-                                .map(RecordComponent::getType)
-                                .toArray(Class<?>[]::new);
-                try {
-                    var constructor = type.getDeclaredConstructor(types);
-                    constructor.setAccessible(true);
-                    return new Shape(
-                            constructor,
-                            Arrays.stream(components)
-                                    .map(RecordComponent::getAccessor)
-                                    .peek(accessor -> accessor.setAccessible(true))
-                                    .toArray(Method[]::new));
-                } catch (NoSuchMethodException e) {
-                    throw new AssertionError("every record has a canonical constructor", e);
-                }
-            }
-        }
-
         static Parts of(Record record) {
-            var components = SHAPE_CACHE.get(record.getClass()).accessors();
-            var values = new Object[components.length];
-            try {
-                for (int i = 0; i < values.length; i++) {
-                    values[i] = components[i].invoke(record);
-                }
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("cannot read " + record, e);
-            }
-            return new Parts(record.getClass().getName(), values);
+            return new Parts(record.getClass().getName(), RecordCopier.components(record));
         }
 
         @Override
         public Object resolve() {
             try {
                 var loader = Thread.currentThread().getContextClassLoader();
-                return SHAPE_CACHE
-                        .get(Class.forName(type, false, loader))
-                        .constructor()
-                        .newInstance(componentValues);
-            } catch (ReflectiveOperationException e) {
+                return RecordCopier.construct(Class.forName(type, false, loader), componentValues);
+            } catch (ClassNotFoundException e) {
                 throw new IllegalStateException("cannot deserialise " + type, e);
             }
         }

@@ -197,7 +197,7 @@ class WatchSearchTest {
         List.of(4L, 2L, 4L).forEach(failing::add);
         var order = new ArrayList<Long>();
 
-        failing.before(Seeds.parse("1..4")).forEachRemaining(order::add);
+        failing.before(Seeds.parse("1..4")).forEach(order::add);
 
         assertThat(order).containsExactly(4L, 2L, 1L, 3L);
     }
