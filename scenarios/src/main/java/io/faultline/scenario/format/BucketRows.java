@@ -108,7 +108,7 @@ record BucketRows(MeasuredTable table, int lower, int upper, int count) {
                     }
                 });
         var used = List.of(lower, upper, count);
-        var series = TableSeries.split(table, rows, upper, used);
+        var series = table.split(rows, upper, used);
         var chosen =
                 file.chooseSeries(series.keySet()).stream()
                         .map(name -> parse(series.get(name), from, to.orUnitOf(from)))
@@ -124,12 +124,7 @@ record BucketRows(MeasuredTable table, int lower, int upper, int count) {
                                 .allMatch(it -> it.count() == Math.rint(it.count()));
         var distribution = merged.toPercentiles(file, areCounts);
         ColumnNames.noteIgnored(table.names(), used, file::note);
-        return new LatencySeries(
-                "CSV of buckets",
-                LatencySeries.Subject.REQUEST,
-                distribution,
-                distribution.count(),
-                Optional.empty());
+        return LatencySeries.ofRequests("CSV of buckets", distribution, distribution.count());
     }
 
     private List<Bucket> parse(List<Row> rows, TimeColumn from, TimeColumn to) {

@@ -6,12 +6,13 @@ import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 
+import io.faultline.scenario.format.MeasuredTable.Row;
 import io.faultline.scenario.format.Yaml.Scalar;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -26,14 +27,14 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
 
     static final int MAX_ROWS = 200_000;
 
-    private static final char[] CANDIDATE_SEPARATORS = {',', ';', '\t', '|'};
+    static final char[] CANDIDATE_SEPARATORS = {',', ';', '\t', '|'};
 
     /// Spreadsheet error values, which begin with `#` but are not comments.
     private static final Pattern SPREADSHEET_ERROR =
             Pattern.compile("(?m)^#(N/A|DIV/0!|REF!|VALUE!|NAME\\?|NUM!|NULL!)");
 
     /// The number of rows that are searched for the header.
-    private static final int HEADER_SEARCH_ROWS = 50;
+    static final int HEADER_SEARCH_ROWS = 50;
 
     /// Reads a file with a header.
     ///
@@ -82,8 +83,8 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
         return rows;
     }
 
-    /// Passes the line number and the cells of each row to a callback.
-    static void forEachRow(String text, char separator, BiConsumer<Long, List<String>> row) {
+    /// Passes each row to a callback.
+    static void forEachRow(String text, char separator, Consumer<Row> action) {
         try {
             for (var record : newReader(text, separator)) {
                 if (isDataRow(record)) {
@@ -92,12 +93,31 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
                                     .map(field ->
                                             CsvFormulaEscaping.unescape(stripWhitespace(field)))
                                     .toList();
-                    row.accept(record.getStartingLineNumber(), cells);
+                    action.accept(new Row(record.getStartingLineNumber(), cells));
                 }
             }
         } catch (CsvParseException e) {
             throw new IllegalArgumentException("not valid CSV: " + e.getMessage(), e);
         }
+    }
+
+    /// The rows at the beginning of a file, which show its layout.
+    static List<Row> leadingRows(String beginning, char separator) {
+        var rows = new ArrayList<Row>();
+        try {
+            forEachRow(beginning, separator, rows::add);
+        } catch (IllegalArgumentException _) {
+            // The rest is not valid CSV with this separator, or is cut inside quotes.
+        }
+        return rows;
+    }
+
+    static List<String> withoutTrailingBlanks(List<String> cells) {
+        int width = cells.size();
+        while (width > 0 && cells.get(width - 1).isEmpty()) {
+            width--;
+        }
+        return cells.subList(0, width);
     }
 
     private static CsvReader<CsvRecord> newReader(String text, char separator) {

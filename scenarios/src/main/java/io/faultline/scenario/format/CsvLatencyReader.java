@@ -1,7 +1,5 @@
 package io.faultline.scenario.format;
 
-import io.faultline.report.text.Quantity;
-import io.faultline.scenario.format.DataFiles.Input;
 import io.faultline.scenario.format.MeasuredTable.Row;
 import io.faultline.scenario.format.Yaml.Scalar;
 
@@ -9,7 +7,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -21,10 +18,7 @@ import java.util.stream.IntStream;
 /// @param scenarioUnit the unit that the scenario specifies
 /// @param requestedColumn the name of the column; if empty, [SamplesColumn] finds it
 record CsvLatencyReader(
-        DataFiles dataFiles,
-        Input input,
-        Optional<TimeUnit> scenarioUnit,
-        Optional<String> requestedColumn) {
+        LatencyFile file, Optional<TimeUnit> scenarioUnit, Optional<String> requestedColumn) {
 
     /// The last separator occurs in no file. It reads a single column, whose numbers may have
     /// decimal commas.
@@ -33,24 +27,23 @@ record CsvLatencyReader(
     /// The number of rows from which the number format is inferred.
     private static final int FORMAT_SAMPLE_ROWS = 10_000;
 
-    /// The number of rows that are searched for the header.
-    private static final int HEADER_SEARCH_ROWS = 50;
-
     /// The detected layout of the file.
     ///
     /// @param header the row of column names; empty if there is none
     /// @param first the index of the row below the header
     private record Form(char separator, List<Scalar> header, int first, int columnCount) {}
 
-    /// Returns the count of each latency, in nanoseconds.
-    ///
-    /// @throws IllegalArgumentException if the file has invalid values or none
-    SortedMap<BigDecimal, Long> readLatencyCounts() {
-        return readLatencyCounts(_ -> true);
+    CsvLatencyReader(LatencyFile file) {
+        this(file, file.unit(), file.option("column"));
     }
 
-    /// @param isWanted selects rows by their cells
-    SortedMap<BigDecimal, Long> readLatencyCounts(Predicate<List<String>> isWanted) {
+    /// @throws IllegalArgumentException if the file has invalid values or none
+    LatencySeries read() {
+        return read(_ -> true);
+    }
+
+    LatencySeries read(Predicate<Row> isWanted) {
+        var input = file.input();
         var form = detectLayout();
         var rows =
                 Csv.rows(input.name(), input.text(), form.separator(), FORMAT_SAMPLE_ROWS).stream()
@@ -66,9 +59,8 @@ record CsvLatencyReader(
                         ? ""
                         : rows.getFirst().get(column);
         int first = form.first() + (TimeUnit.named(below).isPresent() ? 1 : 0);
-        var counted =
-                TimeUnit.named(below)
-                        .or(() -> TimeUnit.in(names.isEmpty() ? "" : names.get(column)));
+        var name = names.isEmpty() ? "" : names.get(column);
+        var counted = TimeUnit.named(below).or(() -> TimeUnit.in(name));
         var telling =
                 rows.stream()
                         .filter(row -> column < row.size())
@@ -78,41 +70,19 @@ record CsvLatencyReader(
         var decimals =
                 DecimalSeparator.inferFrom(
                         telling, form.columnCount() == 1 ? ',' : form.separator());
-        if (scenarioUnit.isPresent()
-                && counted.filter(scenarioUnit.get()::equals).isEmpty()
-                && counted.isPresent()) {
-            throw new IllegalArgumentException(
-                    "the column '%s' is in %s, but the scenario says %s; remove one of them"
-                            .formatted(
-                                    names.get(column),
-                                    counted.get().symbol(),
-                                    scenarioUnit.get().symbol()));
-        }
-        var said = scenarioUnit.or(() -> counted);
-        int units = findUnitColumn(column, rows, form.columnCount());
+        var unit = TimeUnit.ofColumn(name, counted, scenarioUnit);
+        var times =
+                new TimeColumn(
+                        column, decimals, unit, findUnitColumn(column, rows, form.columnCount()));
         var counts = new TreeMap<BigDecimal, Long>();
         var wrong = new ArrayList<String>();
         Consumer<Row> add =
                 row -> {
                     try {
-                        if (row.width() > form.columnCount()) {
-                            throw new IllegalArgumentException(
-                                    "this line has %s values, but others have %s; put a value with a comma in quotes"
-                                            .formatted(row.width(), form.columnCount()));
-                        }
-                        var own =
-                                units < 0
-                                        ? Optional.<TimeUnit>empty()
-                                        : TimeUnit.named(row.cell(units));
-                        counts.merge(
-                                parseNanos(row.cell(column), decimals, own.or(() -> said)),
-                                1L,
-                                Long::sum);
+                        row.requireAtMost(form.columnCount());
+                        counts.merge(times.nanos(row), 1L, Long::sum);
                     } catch (IllegalArgumentException e) {
-                        wrong.add(
-                                wrong.isEmpty()
-                                        ? "line " + row.line() + ": " + e.getMessage()
-                                        : "");
+                        wrong.add(wrong.isEmpty() ? e.getMessage() : "");
                     }
                 };
         var summaries = new SummaryRows();
@@ -121,10 +91,9 @@ record CsvLatencyReader(
         Csv.forEachRow(
                 input.text(),
                 form.separator(),
-                (line, cells) -> {
-                    var row = new Row(line, cells);
+                row -> {
                     var text = row.cell(column);
-                    if (seen[0]++ < first || !isWanted.test(cells)) {
+                    if (seen[0]++ < first || !isWanted.test(row)) {
                         return;
                     }
                     boolean isHeader = names.size() > column && text.equals(names.get(column));
@@ -134,37 +103,26 @@ record CsvLatencyReader(
                         add.accept(row);
                     }
                 });
-        summaries.samplesAmongHeld(this::note).forEach(add);
-        empty.report(this::note);
+        summaries.samplesAmongHeld(file::note).forEach(add);
+        empty.report(file::note);
         if (!wrong.isEmpty()) {
-            throw new IllegalArgumentException(
-                    wrong.getFirst()
-                            + (wrong.size() == 1
-                                    ? ""
-                                    : " (and likewise for %s)"
-                                            .formatted(
-                                                    Quantity.count(
-                                                            wrong.size() - 1, "more value"))));
+            throw new IllegalArgumentException(Tables.repeated(wrong.getFirst(), wrong.size()));
         }
         if (counts.isEmpty()) {
             throw new IllegalArgumentException("has no values");
         }
         noteDoubtfulColumns(names, column);
-        return counts;
-    }
-
-    private void note(String text) {
-        dataFiles.noteListener().accept(input.name() + ": " + text);
+        return LatencySeries.ofRequests("CSV", counts, Optional.empty());
     }
 
     /// Notes the columns by which a row may be something else than one sample.
     private void noteDoubtfulColumns(List<String> names, int column) {
-        ColumnNames.noteIgnored(names, List.of(column), this::note);
+        ColumnNames.noteIgnored(names, List.of(column), file::note);
         if (column < names.size()
                 && PercentileName.in(names.get(column))
                         .filter(PercentileName::isTypical)
                         .isPresent()) {
-            note(
+            file.note(
                     "the column '%s' has percentiles, but each is read as one sample"
                             .formatted(names.get(column)));
         }
@@ -182,16 +140,6 @@ record CsvLatencyReader(
                 .orElse(-1);
     }
 
-    static BigDecimal parseNanos(String text, DecimalSeparator decimals, Optional<TimeUnit> said) {
-        boolean isNumber = DecimalSeparator.NUMBER_PATTERN.matcher(text).matches();
-        if (isNumber && said.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "'%s' has no unit; name the column latency_ms, or write empirical(FILE,ms)"
-                            .formatted(text));
-        }
-        return new TimeParser(decimals, said.orElse(TimeUnit.S)).parseDuration(text);
-    }
-
     /// Chooses the separator that gives the most columns with no row wider than the header.
     private Form detectLayout() {
         Form best = null;
@@ -199,7 +147,12 @@ record CsvLatencyReader(
         for (char separator : CANDIDATE_SEPARATORS) {
             List<List<Scalar>> top;
             try {
-                top = Csv.rows(input.name(), input.text(), separator, HEADER_SEARCH_ROWS);
+                top =
+                        Csv.rows(
+                                file.input().name(),
+                                file.input().text(),
+                                separator,
+                                Csv.HEADER_SEARCH_ROWS);
             } catch (IllegalArgumentException e) {
                 continue; // Not valid CSV with this separator.
             }
@@ -288,15 +241,6 @@ record CsvLatencyReader(
     }
 
     private static int countColumns(List<Scalar> row) {
-        return countCellsToLastNonEmpty(row.stream().map(Scalar::text).toList());
-    }
-
-    /// How many cells a row has, without empty ones at its end.
-    private static int countCellsToLastNonEmpty(List<String> row) {
-        int width = row.size();
-        while (width > 1 && row.get(width - 1).isEmpty()) {
-            width--;
-        }
-        return width;
+        return Csv.withoutTrailingBlanks(row.stream().map(Scalar::text).toList()).size();
     }
 }

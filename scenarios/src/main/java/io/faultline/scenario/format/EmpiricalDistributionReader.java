@@ -193,21 +193,13 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
         var beginning =
                 input.text().substring(0, Math.min(FORMAT_DETECTION_CHARS, input.text().length()));
         if (IntervalLog.isIntervalLog(input, beginning)) {
-            var log = new IntervalLog(file.dataFiles(), input, file.unit(), file.option("tag"));
-            return LatencySeries.ofSamples(
-                    "HdrHistogram log",
-                    LatencySeries.Subject.REQUEST,
-                    log.readLatencyCounts(),
-                    Optional.empty());
+            return new IntervalLog(file).read();
         }
         for (var format : FORMATS) {
             if (format.recognises(beginning)) {
                 return format.read(file);
             }
         }
-        var table =
-                new CsvLatencyReader(file.dataFiles(), input, file.unit(), file.option("column"));
-        return LatencySeries.ofSamples(
-                "CSV", LatencySeries.Subject.REQUEST, table.readLatencyCounts(), Optional.empty());
+        return new CsvLatencyReader(file).read();
     }
 }

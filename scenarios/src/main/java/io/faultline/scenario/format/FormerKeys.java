@@ -39,12 +39,7 @@ public record FormerKeys(Class<? extends Record> rootType) {
         var first = Component.of(type).stream().filter(it -> it.hasKey(keys[0])).findFirst();
         return keys.length == 1
                 ? first
-                : first.flatMap(it -> findComponent(typeWithoutOptional(it), keys[1]));
-    }
-
-    private static Class<?> typeWithoutOptional(Component component) {
-        var raw = Component.raw(component.type());
-        return raw == Optional.class ? Component.raw(Component.argument(component.type())) : raw;
+                : first.flatMap(it -> findComponent(it.presentType(), keys[1]));
     }
 
     /// Replaces the former keys of a mapping with the current ones, keeping their positions.

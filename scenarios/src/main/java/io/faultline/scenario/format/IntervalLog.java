@@ -16,9 +16,9 @@ import java.util.ArrayList;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
 
 /// Reads latency samples from an HdrHistogram interval log, merging all intervals with one tag.
@@ -28,8 +28,7 @@ import java.util.regex.Pattern;
 ///
 /// @param unit the unit of the values, if the scenario specifies it
 /// @param requestedTag the tag of the intervals to merge; empty for the untagged ones
-record IntervalLog(
-        DataFiles dataFiles, Input input, Optional<TimeUnit> unit, Optional<String> requestedTag) {
+record IntervalLog(LatencyFile file, Optional<TimeUnit> unit, Optional<String> requestedTag) {
 
     /// An interval ends with its histogram, and every encoding begins with these letters.
     private static final Pattern INTERVAL_LINE_PATTERN =
@@ -48,21 +47,23 @@ record IntervalLog(
 
     private static final String FAULTLINE_MARKER = "[Logged by faultline ";
 
+    IntervalLog(LatencyFile file) {
+        this(file, file.unit(), file.option("tag"));
+    }
+
     /// Whether a file is such a log, by its name or by how it begins.
     static boolean isIntervalLog(Input input, String beginning) {
         return input.name().toLowerCase(Locale.ROOT).endsWith(".hlog")
                 || LOG_HEADER.matcher(beginning).find();
     }
 
-    /// Returns the count of each latency, in nanoseconds.
-    ///
     /// @throws IllegalArgumentException if the log has no usable values, or no valid unit
-    SortedMap<BigDecimal, Long> readLatencyCounts() {
+    LatencySeries read() {
         var counted = valueUnit();
         var counts = new TreeMap<BigDecimal, Long>();
         var tags = new TreeSet<String>();
         var broken = new ArrayList<Integer>();
-        var lines = input.text().split("\r\n|\n|\r", -1);
+        var lines = file.input().text().split("\r\n|\n|\r", -1);
         for (int i = 0; i < lines.length; i++) {
             if (IGNORED_LINE.matcher(lines[i]).matches()) {
                 continue;
@@ -83,16 +84,11 @@ record IntervalLog(
             throw new IllegalArgumentException(explainNoSamples(tags, broken));
         }
         if (!broken.isEmpty()) {
-            dataFiles
-                    .noteListener()
-                    .accept(
-                            "%s: skipped line %s%s: not a complete interval"
-                                    .formatted(
-                                            input.name(),
-                                            broken.getFirst(),
-                                            moreLinesSuffix(broken)));
+            file.note(
+                    "skipped line %s%s: not a complete interval"
+                            .formatted(broken.getFirst(), moreLinesSuffix(broken)));
         }
-        return counts;
+        return LatencySeries.ofRequests("HdrHistogram log", counts, Optional.empty());
     }
 
     private static String moreLinesSuffix(ArrayList<Integer> broken) {
@@ -114,7 +110,7 @@ record IntervalLog(
     }
 
     private TimeUnit valueUnit() {
-        boolean isOurs = input.text().contains(FAULTLINE_MARKER);
+        boolean isOurs = file.input().text().contains(FAULTLINE_MARKER);
         if (isOurs && unit.filter(it -> it != TimeUnit.NS).isPresent()) {
             throw new IllegalArgumentException(
                     "is a Faultline log, which is in nanoseconds, but the scenario says %s;"
@@ -145,28 +141,21 @@ record IntervalLog(
 
     private static void addCounts(
             EncodableHistogram histogram, TimeUnit unit, Map<BigDecimal, Long> counts) {
+        ObjLongConsumer<Double> add =
+                (value, count) -> counts.merge(toNanos(value, unit), count, Long::sum);
         switch (histogram) {
-            case AbstractHistogram whole ->
-                    whole.recordedValues()
-                            .forEach(it ->
-                                    counts.merge(
-                                            toNanos(
-                                                    whole.medianEquivalentValue(
-                                                            it.getValueIteratedTo()),
-                                                    unit),
-                                            it.getCountAtValueIteratedTo(),
-                                            Long::sum));
-            case DoubleHistogram fractions ->
-                    fractions
-                            .recordedValues()
-                            .forEach(it ->
-                                    counts.merge(
-                                            toNanos(
-                                                    fractions.medianEquivalentValue(
-                                                            it.getValueIteratedTo()),
-                                                    unit),
-                                            it.getCountAtValueIteratedTo(),
-                                            Long::sum));
+            case AbstractHistogram whole -> {
+                for (var it : whole.recordedValues()) {
+                    double value = whole.medianEquivalentValue(it.getValueIteratedTo());
+                    add.accept(value, it.getCountAtValueIteratedTo());
+                }
+            }
+            case DoubleHistogram fractions -> {
+                for (var it : fractions.recordedValues()) {
+                    double value = fractions.medianEquivalentValue(it.getValueIteratedTo());
+                    add.accept(value, it.getCountAtValueIteratedTo());
+                }
+            }
             default -> throw new IllegalArgumentException("is a log of " + histogram.getClass());
         }
     }

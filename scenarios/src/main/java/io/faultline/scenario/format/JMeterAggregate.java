@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 
 /// Reads the percentiles in JMeter's aggregate report.
@@ -29,7 +28,7 @@ final class JMeterAggregate implements LatencyFormat {
     @Override
     public LatencySeries read(LatencyFile file) {
         if (file.option("column").isPresent()) {
-            return JMeterResults.readAsPlainColumn(file);
+            return new CsvLatencyReader(file).read();
         }
         var csv = ToolCsv.find(file.input().text(), JMeterAggregate::isHeader).orElseThrow();
         if (!csv.header().contains("Median")) {
@@ -56,12 +55,10 @@ final class JMeterAggregate implements LatencyFormat {
         }
         long count = row.count(SAMPLES);
         var mean = OptionalDouble.of(row.number(AVERAGE) * nanos);
-        return new LatencySeries(
+        return LatencySeries.ofRequests(
                 "JMeter aggregate report",
-                LatencySeries.Subject.REQUEST,
                 PercentileList.toDistribution(file, points, count, mean),
-                count,
-                Optional.empty());
+                count);
     }
 
     private static Row choose(LatencyFile file, Map<String, Row> rows) {

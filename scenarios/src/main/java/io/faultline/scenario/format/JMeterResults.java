@@ -24,17 +24,14 @@ final class JMeterResults implements LatencyFormat {
         var unit = file.unit().orElse(TimeUnit.MS);
         boolean isXml = JMeterXml.recognises(text);
         if (!isXml && column.isPresent() && (time < 0 || unit != TimeUnit.MS)) {
-            return readAsPlainColumn(file);
+            // A test may save custom variables, in any unit.
+            return new CsvLatencyReader(file).read();
         }
         if (time < 0) {
             throw new IllegalArgumentException(
                     "has no time '%s'%s".formatted(column.get(), Names.known(column.get(), TIMES)));
         }
-        if (unit != TimeUnit.MS) {
-            throw new IllegalArgumentException(
-                    "JMeter's times are in ms, but the scenario says %s; remove the unit"
-                            .formatted(unit.symbol()));
-        }
+        TimeUnit.agreed(Optional.of(TimeUnit.MS), file.unit(), "JMeter's times are in", "the unit");
         var samples = new JMeterSamples(!isXml && column.isPresent());
         if (isXml) {
             new JMeterXml(TIMES.get(time), samples).read(file);
@@ -42,14 +39,5 @@ final class JMeterResults implements LatencyFormat {
             new JMeterCsv(TIMES.get(time), samples).read(file);
         }
         return samples.toSeries(file);
-    }
-
-    /// A test may save custom variables, in any unit.
-    static LatencySeries readAsPlainColumn(LatencyFile file) {
-        var table =
-                new CsvLatencyReader(
-                        file.dataFiles(), file.input(), file.unit(), file.option("column"));
-        return LatencySeries.ofSamples(
-                "CSV", LatencySeries.Subject.REQUEST, table.readLatencyCounts(), Optional.empty());
     }
 }

@@ -52,11 +52,8 @@ final class K6Points {
                             .formatted(Quantity.count(failed, "failed request")));
         }
         var points = times.get(chosen.getFirst());
-        return LatencySeries.ofSamples(
-                format,
-                LatencySeries.Subject.REQUEST,
-                counts,
-                between(points.getFirst().time(), points.getLast().time()));
+        return LatencySeries.ofRequests(
+                format, counts, between(points.getFirst().time(), points.getLast().time()));
     }
 
     private static Optional<Duration> between(String first, String last) {

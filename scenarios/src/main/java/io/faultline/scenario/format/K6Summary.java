@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
@@ -111,8 +110,7 @@ final class K6Summary {
                         ? OptionalDouble.of(means.get(metric) * nanos)
                         : OptionalDouble.empty();
         var distribution = PercentileList.toDistribution(file, points, count, mean);
-        return new LatencySeries(
-                "k6 summary", LatencySeries.Subject.REQUEST, distribution, count, Optional.empty());
+        return LatencySeries.ofRequests("k6 summary", distribution, count);
     }
 
     private void readStatistics(JsonStream json, String metric) {

@@ -62,7 +62,7 @@ final class LabelledSamples {
                 firstMillis < lastMillis
                         ? Optional.of(Duration.ofMillis(lastMillis - firstMillis))
                         : Optional.<Duration>empty();
-        var series = LatencySeries.ofSamples(format, LatencySeries.Subject.REQUEST, counts, span);
+        var series = LatencySeries.ofRequests(format, counts, span);
         noteFailures(file, failures, series.count());
         return series;
     }

@@ -29,10 +29,6 @@ final class LatencyFile {
         unused.removeAll(Set.of("file", "encoding", "tail"));
     }
 
-    DataFiles dataFiles() {
-        return dataFiles;
-    }
-
     Input input() {
         return input;
     }
@@ -59,6 +55,15 @@ final class LatencyFile {
     /// Tells the user how the file was read, or what was left out.
     void note(String text) {
         dataFiles.noteListener().accept(input.name() + ": " + text);
+    }
+
+    /// Tells the user which of the file's series were read.
+    void noteChoice(List<String> chosen, int total) {
+        if (chosen.size() > 1) {
+            note("%s of %s series are merged".formatted(chosen.size(), total));
+        } else if (total > 1) {
+            note("of %s series, only %s is read".formatted(total, chosen.getFirst()));
+        }
     }
 
     /// The series that the option `series` selects, to be merged: the one of that name, or the only

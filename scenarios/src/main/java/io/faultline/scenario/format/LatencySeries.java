@@ -56,6 +56,16 @@ public record LatencySeries(
         FLUSH
     }
 
+    /// Requests of which the file has only percentiles or buckets.
+    static LatencySeries ofRequests(String format, Distribution distribution, long count) {
+        return new LatencySeries(format, Subject.REQUEST, distribution, count, Optional.empty());
+    }
+
+    static LatencySeries ofRequests(
+            String format, SortedMap<BigDecimal, Long> counts, Optional<Duration> span) {
+        return ofSamples(format, Subject.REQUEST, counts, span);
+    }
+
     /// @param counts how often each duration, in nanoseconds, was measured
     static LatencySeries ofSamples(
             String format,

@@ -3,7 +3,9 @@ package io.faultline.scenario.format;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -28,11 +30,15 @@ record MeasuredTable(char separator, List<String> names, List<Row> top, DecimalS
 
         /// The number of cells, without empty ones at the end.
         int width() {
-            int width = cells.size();
-            while (width > 0 && cells.get(width - 1).isEmpty()) {
-                width--;
+            return Csv.withoutTrailingBlanks(cells).size();
+        }
+
+        void requireAtMost(int columns) {
+            if (width() > columns) {
+                throw error(
+                        "this line has %s values, but others have %s; put a value with a comma in quotes"
+                                .formatted(width(), columns));
             }
-            return width;
         }
 
         IllegalArgumentException error(String message) {
@@ -56,12 +62,7 @@ record MeasuredTable(char separator, List<String> names, List<Row> top, DecimalS
     }
 
     private static Optional<MeasuredTable> of(String beginning, char separator) {
-        var rows = new ArrayList<Row>();
-        try {
-            Csv.forEachRow(beginning, separator, (line, cells) -> rows.add(new Row(line, cells)));
-        } catch (IllegalArgumentException _) {
-            // The rows before the error show the layout.
-        }
+        var rows = Csv.leadingRows(beginning, separator);
         var above = rows.stream().takeWhile(row -> !row.hasNumber()).toList();
         var top = rows.subList(above.size(), rows.size());
         if (top.isEmpty()) {
@@ -90,17 +91,12 @@ record MeasuredTable(char separator, List<String> names, List<Row> top, DecimalS
         Csv.forEachRow(
                 file.input().text(),
                 separator,
-                (line, cells) -> {
-                    var row = new Row(line, cells);
-                    if (line < top.getFirst().line()
-                            || cells.subList(0, row.width()).equals(names)) {
+                row -> {
+                    if (row.line() < top.getFirst().line()
+                            || Csv.withoutTrailingBlanks(row.cells()).equals(names)) {
                         return;
                     }
-                    if (row.width() > names.size()) {
-                        throw row.error(
-                                "this line has %s values, but others have %s; put a value with a comma in quotes"
-                                        .formatted(row.width(), names.size()));
-                    }
+                    row.requireAtMost(names.size());
                     action.accept(row);
                 });
     }
@@ -135,6 +131,21 @@ record MeasuredTable(char separator, List<String> names, List<Row> top, DecimalS
                 .filter(i -> TimeParser.extractNumber(row.cell(i)).isEmpty())
                 .mapToObj(row::cell)
                 .collect(Collectors.joining(" "));
+    }
+
+    /// Splits rows of buckets or percentiles into series, such as one per endpoint. There are
+    /// several only if the bounds or percentiles repeat.
+    ///
+    /// @param key the column of the bounds or percentiles
+    /// @param taken the columns that do not name a series
+    Map<String, List<Row>> split(List<Row> rows, int key, List<Integer> taken) {
+        if (rows.stream().map(row -> row.cell(key)).distinct().count() == rows.size()) {
+            return Map.of("", rows);
+        }
+        var series = new LinkedHashMap<String, List<Row>>();
+        rows.forEach(
+                row -> series.computeIfAbsent(label(row, taken), _ -> new ArrayList<>()).add(row));
+        return series;
     }
 
     /// The number of values that a row stands for, or their share.

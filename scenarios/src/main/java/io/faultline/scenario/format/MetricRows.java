@@ -22,12 +22,7 @@ record MetricRows(MeasuredTable table, int column) {
 
     LatencySeries read(LatencyFile file) {
         var isChosen = choose(file);
-        var counts =
-                new CsvLatencyReader(
-                                file.dataFiles(), file.input(), file.unit(), file.option("column"))
-                        .readLatencyCounts(cells -> isChosen.test(new Row(0, cells)));
-        return LatencySeries.ofSamples(
-                "CSV", LatencySeries.Subject.REQUEST, counts, Optional.empty());
+        return new CsvLatencyReader(file).read(isChosen);
     }
 
     /// The rows that the option `series` selects; all of them without it.

@@ -53,7 +53,7 @@ final class OtlpSpans implements LatencyFormat {
                     "no span of '%s' has a startTimeUnixNano and a later endTimeUnixNano; export finished spans"
                             .formatted(names.getFirst()));
         }
-        SeriesChoice.note(file, names, series.size());
+        file.noteChoice(names, series.size());
         if (spans.size() < chosen.size()) {
             file.note(
                     "left out %s without a valid start and end"
@@ -71,7 +71,7 @@ final class OtlpSpans implements LatencyFormat {
         long first = spans.stream().mapToLong(TraceSpan::start).min().orElseThrow();
         long last = spans.stream().mapToLong(TraceSpan::end).max().orElseThrow();
         var span = Optional.of(Duration.ofNanos(last - first)).filter(Duration::isPositive);
-        return LatencySeries.ofSamples("OTLP spans", LatencySeries.Subject.REQUEST, counts, span);
+        return LatencySeries.ofRequests("OTLP spans", counts, span);
     }
 
     /// Tempo calls the list `batches`; Tempo and Jaeger may wrap it in `trace` or `result`.

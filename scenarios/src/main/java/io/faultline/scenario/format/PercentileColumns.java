@@ -84,12 +84,7 @@ record PercentileColumns(MeasuredTable table, Map<Integer, PercentileName> colum
                                 .orUnitOf(withUnit)
                                 .nanosIfNumber(series.row());
         var distribution = PercentileList.toDistribution(file, points, count, mean);
-        return new LatencySeries(
-                "CSV of percentiles",
-                LatencySeries.Subject.REQUEST,
-                distribution,
-                count,
-                Optional.empty());
+        return LatencySeries.ofRequests("CSV of percentiles", distribution, count);
     }
 
     private long count(Row row) {

@@ -62,7 +62,6 @@ final class PercentileList {
     static String describe(Point point) {
         return "p%s (%s)"
                 .formatted(
-                        BigDecimal.valueOf(point.percent()).stripTrailingZeros().toPlainString(),
-                        Quantity.time(Math.round(point.value())));
+                        Numbers.plain(point.percent()), Quantity.time(Math.round(point.value())));
     }
 }

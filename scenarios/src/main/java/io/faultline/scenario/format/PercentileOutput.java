@@ -3,7 +3,6 @@ package io.faultline.scenario.format;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 
 /// Reads the percentile output of HdrHistogram, as text (`.hgrm`) or CSV, and that of wrk and wrk2.
 final class PercentileOutput implements LatencyFormat {
@@ -35,12 +34,8 @@ final class PercentileOutput implements LatencyFormat {
         var distribution =
                 PercentileCurve.merge(
                         chosen.stream().map(name -> byName.get(name).toPercentiles(unit)).toList());
-        return new LatencySeries(
-                "HdrHistogram percentiles",
-                LatencySeries.Subject.REQUEST,
-                distribution,
-                distribution.count(),
-                Optional.empty());
+        return LatencySeries.ofRequests(
+                "HdrHistogram percentiles", distribution, distribution.count());
     }
 
     private static boolean isCsvHeader(List<String> cells) {
@@ -91,13 +86,7 @@ final class PercentileOutput implements LatencyFormat {
                         .results()
                         .findFirst()
                         .flatMap(header -> TimeUnit.in(header.group(1)));
-        var given = file.unit();
-        if (stated.isPresent() && given.isPresent() && !stated.equals(given)) {
-            throw new IllegalArgumentException(
-                    "its values are in %s, but the scenario says %s; remove the unit"
-                            .formatted(stated.get().symbol(), given.get().symbol()));
-        }
-        return stated.or(() -> given)
+        return TimeUnit.agreed(stated, file.unit(), "its values are in", "the unit")
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "HdrHistogram's percentiles do not record their unit; specify it,"

@@ -58,7 +58,7 @@ record PercentileRows(MeasuredTable table, int column) {
                         (OTHER_STATISTIC.matcher(row.cell(column)).matches() ? statistics : rows)
                                 .add(row));
         var used = List.of(column, times.index());
-        var series = TableSeries.split(table, rows, column, used);
+        var series = table.split(rows, column, used);
         var chosen = PercentileList.only(file.chooseSeries(series.keySet()), series);
         boolean areFractions = chosen.stream().allMatch(row -> bareNumber(row).orElse(0) <= 1);
         var points =
@@ -82,12 +82,10 @@ record PercentileRows(MeasuredTable table, int column) {
                         .map(Long::parseLong)
                         .orElse(0L);
         var mean = named(MEAN, statistics).map(times::nanosIfNumber).orElse(OptionalDouble.empty());
-        return new LatencySeries(
+        return LatencySeries.ofRequests(
                 "CSV of percentiles",
-                LatencySeries.Subject.REQUEST,
                 PercentileList.toDistribution(file, points, values, mean),
-                values,
-                Optional.empty());
+                values);
     }
 
     private Optional<Row> named(Pattern name, List<Row> statistics) {

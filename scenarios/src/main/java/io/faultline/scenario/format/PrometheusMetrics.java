@@ -79,7 +79,7 @@ final class PrometheusMetrics {
         var titles = file.chooseSeries(candidates(file, all));
         var chosen = titles.stream().map(all::get).toList();
         var name = chosen.getFirst().name();
-        SeriesChoice.note(file, titles, all.size());
+        file.noteChoice(titles, all.size());
         if (chosen.stream().anyMatch(PrometheusSeries::isSummary)) {
             return summary(file, PercentileList.only(titles, all));
         }

@@ -31,23 +31,17 @@ record PrometheusName(String text) {
                     "%s does not measure time; export a histogram whose name ends in _seconds"
                             .formatted(text));
         }
-        var said = file.unit();
-        if (said.isPresent() && unit().isPresent() && !said.equals(unit())) {
-            throw new IllegalArgumentException(
-                    "%s is in %s, but the scenario says %s; remove the unit"
-                            .formatted(text, unit().get().symbol(), said.get().symbol()));
-        }
-        if (said.isEmpty() && text.isEmpty()) {
+        var agreed = TimeUnit.agreed(unit(), file.unit(), text + " is in", "the unit");
+        if (agreed.isEmpty() && text.isEmpty()) {
             file.note(
                     "the result has no metric name, so its bounds are read as seconds; if they are"
                             + " not, write empirical(FILE,ms)");
             return TimeUnit.S;
         }
-        return said.or(this::unit)
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                "the name %s does not end in a unit of time; if it measures time, write empirical(FILE,s) or another unit"
-                                        .formatted(text)));
+        return agreed.orElseThrow(() ->
+                new IllegalArgumentException(
+                        "the name %s does not end in a unit of time; if it measures time, write empirical(FILE,s) or another unit"
+                                .formatted(text)));
     }
 
     Subject subject() {

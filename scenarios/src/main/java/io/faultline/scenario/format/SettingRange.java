@@ -36,7 +36,7 @@ final class SettingRange {
     /// The rules that extreme values of a component violate; empty if the record accepts them all,
     /// or if the component's type has no extremes.
     static String describeRange(Class<?> type, Component component) {
-        var extremes = EXTREME_VALUES_BY_TYPE.get(raw(unwrapOptional(component.type())));
+        var extremes = EXTREME_VALUES_BY_TYPE.get(component.presentType());
         var parts = Component.of(type);
         if (extremes == null) {
             return "";
@@ -58,10 +58,6 @@ final class SettingRange {
                     return String.join("; ", refusals);
                 })
                 .orElse("");
-    }
-
-    private static Type unwrapOptional(Type type) {
-        return raw(type) == Optional.class ? argument(type) : type;
     }
 
     private static Optional<String> constructorError(Class<?> type, Object... values) {

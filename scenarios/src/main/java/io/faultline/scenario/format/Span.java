@@ -7,6 +7,15 @@ import java.time.Duration;
 /// @param from when it begins
 /// @param to when it ends, later than `from`
 public record Span(Duration from, Duration to) {
+    static final Syntax<Span> SYNTAX =
+            new Syntax<>(
+                    Span.class,
+                    "a time range",
+                    Durations.PATTERN + "\\.\\." + Durations.PATTERN,
+                    "10s..18s",
+                    Span::parse,
+                    span -> Durations.print(span.from()) + ".." + Durations.print(span.to()));
+
     public Span {
         if (from.isNegative() || to.compareTo(from) <= 0) {
             throw new IllegalArgumentException(
@@ -17,6 +26,24 @@ public record Span(Duration from, Duration to) {
 
     @Override
     public String toString() {
-        return TimeRanges.SYNTAX.printed(this);
+        return SYNTAX.printed(this);
+    }
+
+    private static Span parse(String text) {
+        int dots = text.indexOf("..");
+        if (dots < 0) {
+            throw new IllegalArgumentException(
+                    "'%s' is not a time range; write its start and end: 10s..18s".formatted(text));
+        }
+        var from = Durations.parse(text.substring(0, dots));
+        var to = Durations.parse(text.substring(dots + 2));
+        if (to.compareTo(from) <= 0) {
+            throw new IllegalArgumentException(
+                    to.equals(from)
+                            ? "'" + text + "' is empty; a time range must end after it starts"
+                            : "'%s' runs backwards; a time range must end after it starts — did you mean '%s..%s'?"
+                                    .formatted(text, Durations.print(to), Durations.print(from)));
+        }
+        return new Span(from, to);
     }
 }

@@ -12,8 +12,8 @@ final class Syntaxes {
     static final List<Syntax<?>> ALL =
             List.of(
                     Durations.SYNTAX,
-                    TimeRanges.SYNTAX,
-                    Withins.SYNTAX,
+                    Span.SYNTAX,
+                    Within.SYNTAX,
                     OptionalLimit.SYNTAX,
                     Percentages.SYNTAX,
                     Rates.SYNTAX,

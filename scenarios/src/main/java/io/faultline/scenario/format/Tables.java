@@ -58,6 +58,14 @@ record Tables(DataFiles inputs, Problems problems) {
         return MISSING.contains(cell.toLowerCase(Locale.ROOT)) || cell.startsWith("9999-12-31");
     }
 
+    /// A message for a mistake that several values have.
+    static String repeated(String message, int values) {
+        return values == 1
+                ? message
+                : "%s (and likewise for %s)"
+                        .formatted(message, Quantity.count(values - 1, "more value"));
+    }
+
     /// What is read from a column.
     ///
     /// @param type the type of its values
@@ -96,11 +104,7 @@ record Tables(DataFiles inputs, Problems problems) {
             if (more != null) {
                 names.addAll(List.of(more.value()));
             }
-            var raw = Component.raw(component.type());
-            var type =
-                    raw == Optional.class
-                            ? Component.raw(Component.argument(component.type()))
-                            : raw;
+            var type = component.presentType();
             var lengths = more == null ? List.<String>of() : List.of(more.length());
             columns.add(new Column(component, type, names, lengths));
         }
@@ -159,14 +163,7 @@ record Tables(DataFiles inputs, Problems problems) {
                 problems.add(Place.whole(input.name()), e.getMessage());
             }
             for (var mistake : mistakes.values()) {
-                int more = mistake.rows - 1;
-                problems.add(
-                        mistake.place,
-                        mistake.message
-                                + (more == 0
-                                        ? ""
-                                        : " (and likewise for %s)"
-                                                .formatted(Quantity.count(more, "more value"))));
+                problems.add(mistake.place, repeated(mistake.message, mistake.rows));
             }
             return Optional.empty();
         }
@@ -241,10 +238,9 @@ record Tables(DataFiles inputs, Problems problems) {
 
         /// The mappings that stand for the rows. Whether there were mistakes is seen afterwards.
         private List<Yaml> items(Csv csv) {
-            int width = csv.header().size();
-            while (csv.header().get(width - 1).text().isEmpty()) {
-                width--;
-            }
+            int width =
+                    Csv.withoutTrailingBlanks(csv.header().stream().map(Scalar::text).toList())
+                            .size();
             var header = csv.header().subList(0, width);
             var rows = new ArrayList<List<Scalar>>();
             for (var row : csv.rows()) {
@@ -490,17 +486,9 @@ record Tables(DataFiles inputs, Problems problems) {
             private void refuseTwoUnits() {
                 for (var column : columns) {
                     int at = column.isTime() ? find(header, column.names()) : -1;
-                    var said = at < 0 ? Optional.<TimeUnit>empty() : unitOf(header.get(at));
-                    if (file.unit() != TimeUnit.S
-                            && said.isPresent()
-                            && said.get() != file.unit()) {
-                        throw new IllegalArgumentException(
-                                "the column '%s' is in %s, but the scenario says %s; remove one of them"
-                                                .formatted(
-                                                        header.get(at).text(),
-                                                        said.get().symbol(),
-                                                        file.unit().symbol())
-                                        + "");
+                    if (at >= 0 && file.unit() != TimeUnit.S) {
+                        var name = header.get(at);
+                        TimeUnit.ofColumn(name.text(), unitOf(name), Optional.of(file.unit()));
                     }
                 }
             }
@@ -629,8 +617,7 @@ record Tables(DataFiles inputs, Problems problems) {
                 first.ifPresent(nanos ->
                         remark(
                                 "the fault begins with the first outage, at %s; set 'start' to change this"
-                                                .formatted(TimeParser.date(nanos))
-                                        + ""));
+                                        .formatted(TimeParser.date(nanos))));
                 return first.orElse(BigDecimal.ZERO);
             }
 

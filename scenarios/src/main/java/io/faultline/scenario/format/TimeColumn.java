@@ -17,14 +17,8 @@ record TimeColumn(int index, DecimalSeparator decimals, Optional<TimeUnit> unit,
 
     static TimeColumn of(LatencyFile file, MeasuredTable table, int index) {
         var name = table.names().get(index);
-        var own = TimeUnit.in(name);
-        var said = file.unit();
-        if (own.isPresent() && said.isPresent() && !own.equals(said)) {
-            throw new IllegalArgumentException(
-                    "the column '%s' is in %s, but the scenario says %s; remove one of them"
-                            .formatted(name, own.get().symbol(), said.get().symbol()));
-        }
-        return new TimeColumn(index, table.decimals(), own.or(() -> said), table.column(UNIT_NAME));
+        var unit = TimeUnit.ofColumn(name, TimeUnit.in(name), file.unit());
+        return new TimeColumn(index, table.decimals(), unit, table.column(UNIT_NAME));
     }
 
     /// This column, with the unit of another if it has none.
@@ -39,8 +33,13 @@ record TimeColumn(int index, DecimalSeparator decimals, Optional<TimeUnit> unit,
     BigDecimal nanos(Row row) {
         var text = row.cell(index);
         var rowUnit = unitColumn < 0 ? unit : TimeUnit.named(row.cell(unitColumn)).or(() -> unit);
+        if (rowUnit.isEmpty() && DecimalSeparator.NUMBER_PATTERN.matcher(text).matches()) {
+            throw row.error(
+                    "'%s' has no unit; name the column latency_ms, or write empirical(FILE,ms)"
+                            .formatted(text));
+        }
         try {
-            return CsvLatencyReader.parseNanos(text, decimals, rowUnit);
+            return new TimeParser(decimals, rowUnit.orElse(TimeUnit.S)).parseDuration(text);
         } catch (IllegalArgumentException e) {
             throw row.error(e.getMessage());
         }

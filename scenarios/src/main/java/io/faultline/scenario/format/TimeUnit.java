@@ -32,6 +32,34 @@ public enum TimeUnit {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /// The unit that a file states, or else the one that the scenario does.
+    ///
+    /// @param claim introduces the file's unit in the error, as in `its values are in`
+    /// @param removable what the user should remove if the two differ
+    /// @throws IllegalArgumentException if they do
+    static Optional<TimeUnit> agreed(
+            Optional<TimeUnit> ofFile,
+            Optional<TimeUnit> ofScenario,
+            String claim,
+            String removable) {
+        if (ofFile.isPresent() && ofScenario.isPresent() && !ofFile.equals(ofScenario)) {
+            throw new IllegalArgumentException(
+                    "%s %s, but the scenario says %s; remove %s"
+                            .formatted(
+                                    claim,
+                                    ofFile.get().symbol(),
+                                    ofScenario.get().symbol(),
+                                    removable));
+        }
+        return ofFile.or(() -> ofScenario);
+    }
+
+    /// As [#agreed], for a column.
+    static Optional<TimeUnit> ofColumn(
+            String name, Optional<TimeUnit> ofFile, Optional<TimeUnit> ofScenario) {
+        return agreed(ofFile, ofScenario, "the column '" + name + "' is in", "one of them");
+    }
+
     /// The unit in a column name, as in `latency_ms` and `RTT (ms)`. Minutes and longer units are
     /// not recognized: they are no latencies, and their single letters are ambiguous.
     static Optional<TimeUnit> in(String name) {

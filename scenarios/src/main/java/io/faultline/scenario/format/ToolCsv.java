@@ -1,6 +1,5 @@
 package io.faultline.scenario.format;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,43 +9,26 @@ import java.util.function.Predicate;
 
 /// A CSV file with the columns that a tool writes, also after a spreadsheet has saved it. It is
 /// read row by row, so it may have any length.
-final class ToolCsv {
-
-    private static final char[] CANDIDATE_SEPARATORS = {',', ';', '\t', '|'};
+record ToolCsv(
+        char separator,
+        DecimalSeparator decimals,
+        Predicate<List<String>> isHeader,
+        List<String> header,
+        boolean hasHeader) {
 
     /// The number of leading characters in which the header and the number format are searched.
     private static final int SEARCHED_CHARS = 20_000;
 
-    private static final int HEADER_SEARCH_ROWS = 50;
-
-    private final char separator;
-    private final DecimalSeparator decimals;
-    private final Predicate<List<String>> isHeader;
-    private final List<String> header;
-    private final boolean hasHeader;
-
-    private ToolCsv(
-            char separator,
-            DecimalSeparator decimals,
-            Predicate<List<String>> isHeader,
-            List<String> header,
-            boolean hasHeader) {
-        this.separator = separator;
-        this.decimals = decimals;
-        this.isHeader = isHeader;
-        this.header = header;
-        this.hasHeader = hasHeader;
-    }
-
     /// @return empty if no row near the beginning is such a header
     static Optional<ToolCsv> find(String text, Predicate<List<String>> isHeader) {
-        return find(text, isHeader, HEADER_SEARCH_ROWS);
+        return find(text, isHeader, Csv.HEADER_SEARCH_ROWS);
     }
 
     /// @param searchedRows the number of leading rows that may be the header
     static Optional<ToolCsv> find(String text, Predicate<List<String>> isHeader, int searchedRows) {
-        for (char separator : CANDIDATE_SEPARATORS) {
-            var top = firstRows(text, separator);
+        var beginning = text.substring(0, Math.min(SEARCHED_CHARS, text.length()));
+        for (char separator : Csv.CANDIDATE_SEPARATORS) {
+            var top = Csv.leadingRows(beginning, separator).stream().map(it -> it.cells()).toList();
             var header = top.stream().limit(searchedRows).filter(isHeader).findFirst();
             if (header.isPresent()) {
                 var numbers =
@@ -55,7 +37,7 @@ final class ToolCsv {
                                 .filter(cell -> cell.matches("[\\d.,]{1,60}"))
                                 .toList();
                 var decimals = DecimalSeparator.inferFrom(numbers, separator);
-                var names = withoutTrailingBlanks(header.get());
+                var names = Csv.withoutTrailingBlanks(header.get());
                 return Optional.of(new ToolCsv(separator, decimals, isHeader, names, true));
             }
         }
@@ -65,31 +47,6 @@ final class ToolCsv {
     /// The same file, if the row that was found is the first of its values and not a header.
     ToolCsv withoutHeader(List<String> names) {
         return new ToolCsv(separator, decimals, _ -> false, names, false);
-    }
-
-    List<String> header() {
-        return header;
-    }
-
-    private static List<List<String>> firstRows(String text, char separator) {
-        var rows = new ArrayList<List<String>>();
-        try {
-            Csv.forEachRow(
-                    text.substring(0, Math.min(SEARCHED_CHARS, text.length())),
-                    separator,
-                    (_, cells) -> rows.add(cells));
-        } catch (IllegalArgumentException e) {
-            // The rest is not valid CSV with this separator, or is cut inside quotes.
-        }
-        return rows;
-    }
-
-    private static List<String> withoutTrailingBlanks(List<String> cells) {
-        int width = cells.size();
-        while (width > 0 && cells.get(width - 1).isEmpty()) {
-            width--;
-        }
-        return cells.subList(0, width);
     }
 
     private static Map<String, Integer> positionsOf(List<String> names) {
@@ -104,7 +61,7 @@ final class ToolCsv {
     void forEachRow(LatencyFile file, Consumer<Row> action) {
         var text = file.input().text();
         var reading = new Reading(action);
-        Csv.forEachRow(text, separator, reading::add);
+        Csv.forEachRow(text, separator, row -> reading.add(row.line(), row.cells()));
         var last = reading.pending;
         if (last == null) {
             return;
@@ -129,14 +86,14 @@ final class ToolCsv {
 
         void add(long line, List<String> cells) {
             if (isHeader.test(cells)) {
-                names = withoutTrailingBlanks(cells);
+                names = Csv.withoutTrailingBlanks(cells);
                 positions = positionsOf(names);
                 return;
             }
             if (names.isEmpty()) {
                 return;
             }
-            int width = withoutTrailingBlanks(cells).size();
+            int width = Csv.withoutTrailingBlanks(cells).size();
             if (hasHeader && width > names.size()) {
                 throw new IllegalArgumentException(
                         "line %s has %s values, but the header has %s; put a value with '%s' in quotes"

@@ -114,9 +114,7 @@ record WeightedRows(MeasuredTable table, int count) {
                                 weight.multiply(factor)
                                         .setScale(0, RoundingMode.HALF_UP)
                                         .longValue())));
-        var series =
-                LatencySeries.ofSamples(
-                        "CSV of counts", LatencySeries.Subject.REQUEST, counts, Optional.empty());
+        var series = LatencySeries.ofRequests("CSV of counts", counts, Optional.empty());
         return areCounts
                 ? series
                 : new LatencySeries(

@@ -9,12 +9,32 @@ import java.util.Optional;
 public record Within(Optional<Duration> limit) {
     public static final Within AUTO = new Within(Optional.empty());
 
+    static final Syntax<Within> SYNTAX =
+            new Syntax<>(
+                    Within.class,
+                    "a duration or auto",
+                    "auto|" + Durations.PATTERN,
+                    "auto",
+                    Within::parse,
+                    within -> within.limit().map(Durations::print).orElse("auto"));
+
     public static Within of(Duration limit) {
         return new Within(Optional.of(limit));
     }
 
     @Override
     public String toString() {
-        return Withins.SYNTAX.printed(this);
+        return SYNTAX.printed(this);
+    }
+
+    private static Within parse(String text) {
+        if (text.equals("auto")) {
+            return AUTO;
+        }
+        if (text.regionMatches(true, 0, "auto", 0, 4)) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a duration — did you mean 'auto'?");
+        }
+        return of(Durations.parse(text));
     }
 }
