@@ -15,7 +15,6 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.SettingLocations;
 import io.faultline.scenario.format.Yaml.Mapping;
-import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.format.Yaml.Sequence;
 import io.faultline.scenario.format.YamlReader;
 import io.faultline.scenario.preset.PresetOverrides;
@@ -29,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Reads scenario files: strict YAML 1.2, or JSON.
 ///
@@ -183,27 +181,23 @@ public final class ScenarioParser {
     /// The scenario with the round trips that are in a file, if it names one. Of the regions in the
     /// file only its own count.
     private static Mapping withRoundTrips(Mapping scenario, DataFiles inputs, Problems problems) {
-        var topology = below(scenario, "topology");
-        var network = topology.flatMap(it -> below(it, "network"));
         var given =
-                network.flatMap(it -> it.get("roundTrips"))
+                scenario.find("topology", "network", "roundTrips")
                         .filter(LatencyMatrixReader::refersToFile);
         if (given.isEmpty()) {
             return scenario;
         }
         var regions =
-                topology.get().get("regions").stream()
+                scenario.find("topology", "regions").stream()
                         .flatMap(it -> it instanceof Sequence(_, var items) ? items.stream() : null)
-                        .flatMap(it -> it instanceof Scalar name ? Stream.of(name.text()) : null)
+                        .flatMap(it -> it.textAt().stream())
                         .toList();
         var read = new LatencyMatrixReader(inputs, problems, regions).read(given.get());
-        return scenario.with(
+        return scenario.updateMapping(
                 "topology",
-                topology.get()
-                        .with("network", network.get().with("roundTrips", read.orElse(null))));
-    }
-
-    private static Optional<Mapping> below(Mapping mapping, String key) {
-        return mapping.get(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
+                it ->
+                        it.updateMapping(
+                                "network",
+                                network -> network.with("roundTrips", read.orElse(null))));
     }
 }

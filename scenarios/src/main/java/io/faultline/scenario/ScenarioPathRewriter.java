@@ -3,7 +3,6 @@ package io.faultline.scenario;
 import io.faultline.scenario.compose.PrivateSources;
 import io.faultline.scenario.entity.EntityDefaults;
 import io.faultline.scenario.entity.SourceReference;
-import io.faultline.scenario.format.Parameters;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
@@ -67,9 +66,7 @@ public final class ScenarioPathRewriter {
 
     private static String rewriteEnvFiles(String scenario, UnaryOperator<String> places) {
         UnaryOperator<Mapping> change =
-                tree ->
-                        PrivateSources.rewriteEnvFiles(
-                                tree, it -> places.apply(it.replace("$$", "$")).replace("$", "$$"));
+                tree -> PrivateSources.rewriteEnvFiles(tree, escaped(places));
         return scenario.contains("private:")
                 ? rewriteSection(rewriteSection(scenario, PROGRAMS_KEY, change), "clients", change)
                 : scenario;
@@ -80,18 +77,9 @@ public final class ScenarioPathRewriter {
         return rewriteSection(
                 scenario,
                 EntityDefaults.KEY,
-                entities -> {
-                    var changed = entities;
-                    for (var entry : entities.entries()) {
-                        if (entry.value() instanceof Mapping entity) {
-                            changed =
-                                    changed.with(
-                                            entry.name(),
-                                            rewritePaths(entity, EntityDefaults.CLASS_KEY, change));
-                        }
-                    }
-                    return changed;
-                });
+                entities ->
+                        entities.mapMappings(
+                                it -> rewritePaths(it, EntityDefaults.CLASS_KEY, change)));
     }
 
     /// Env files, and the Compose files of a resolved scenario, are no inputs of its programs, but
@@ -102,15 +90,9 @@ public final class ScenarioPathRewriter {
                 "compose",
                 compose ->
                         compose.get("resolved").isPresent()
-                                        && compose.get("files").orElse(null)
-                                                instanceof Yaml.Sequence(var place, var files)
-                                ? compose.with(
+                                ? compose.update(
                                         "files",
-                                        new Yaml.Sequence(
-                                                place,
-                                                files.stream()
-                                                        .map(it -> rewritePath(it, places))
-                                                        .toList()))
+                                        files -> files.mapItems(it -> rewritePath(it, places)))
                                 : compose);
     }
 
@@ -138,66 +120,48 @@ public final class ScenarioPathRewriter {
     }
 
     private static Mapping rewritePrograms(Mapping programs, UnaryOperator<String> places) {
-        var changed = rewritePaths(rewriteAgentPaths(programs, places), "classPath", places);
-        for (var entry : programs.entries()) {
-            if (entry.value() instanceof Mapping program) {
-                var explicit =
-                        ProgramPaths.withDefaultDirectory(rewriteAgentPaths(program, places));
-                changed = changed.with(entry.name(), rewriteProgramPaths(explicit, places));
-            }
-        }
-        return changed;
-    }
-
-    private static Mapping rewriteAgentPaths(Mapping settings, UnaryOperator<String> places) {
-        return new AgentPaths(places).in(settings);
+        var agents = new AgentPaths(places);
+        return rewritePaths(agents.in(programs), "classPath", places)
+                .mapMappings(it ->
+                        rewriteProgramPaths(
+                                ProgramPaths.withDefaultDirectory(agents.in(it)), places));
     }
 
     private static Mapping rewriteProgramPaths(Mapping given, UnaryOperator<String> places) {
-        var program =
-                new ImagePaths((path, _) ->
-                        places.apply(path.replace("$$", "$")).replace("$", "$$"))
-                        .in(given);
-        var files =
-                program.get("files").orElse(null) instanceof Mapping own
-                        ? program.with("files", rewritePaths(own, "folder", places))
-                        : rewritePaths(program, "files", places);
-        if (files.get("server").orElse(null) instanceof Mapping server) {
-            files =
-                    files.with(
-                            "server",
-                            rewritePaths(rewritePaths(server, "path", places), "init", places));
-        }
-        if (files.get("versions").orElse(null) instanceof Mapping versions) {
-            var changed = versions;
-            for (var entry : versions.entries()) {
-                if (entry.value() instanceof Mapping version) {
-                    changed = changed.with(entry.name(), rewriteProgramPaths(version, places));
-                }
-            }
-            files = files.with("versions", changed);
-        }
-        var built =
-                files.get("project").orElse(null) instanceof Mapping project
-                        ? files.with("project", rewritePaths(project, "directory", places))
-                        : rewritePaths(files, "project", places);
-        return rewritePaths(
-                rewritePaths(rewritePaths(built, "directory", places), "classPath", places),
-                "main",
-                main -> main.endsWith(SourceFile.JAVA_SUFFIX) ? places.apply(main) : main);
+        UnaryOperator<String> sourceFile =
+                main -> main.endsWith(SourceFile.JAVA_SUFFIX) ? places.apply(main) : main;
+        return new ImagePaths((path, _) -> escaped(places).apply(path))
+                .in(given)
+                .update("files", it -> rewritePathOr(it, "folder", places))
+                .updateMapping(
+                        "server",
+                        it -> rewritePaths(rewritePaths(it, "path", places), "init", places))
+                .updateMapping(
+                        "versions", all -> all.mapMappings(it -> rewriteProgramPaths(it, places)))
+                .update("project", it -> rewritePathOr(it, "directory", places))
+                .update("directory", it -> rewritePath(it, places))
+                .update("classPath", it -> rewritePath(it, places))
+                .update("main", it -> rewritePath(it, sourceFile));
+    }
+
+    /// Rewrites a path that stands alone, or under a key of a mapping.
+    private static Yaml rewritePathOr(Yaml value, String key, UnaryOperator<String> change) {
+        return value instanceof Mapping mapping
+                ? rewritePaths(mapping, key, change)
+                : rewritePath(value, change);
     }
 
     /// Rewrites the path under a key, if there is one.
     private static Mapping rewritePaths(Mapping mapping, String key, UnaryOperator<String> change) {
-        return mapping.get(key)
-                .map(it -> mapping.with(key, rewritePath(it, change)))
-                .orElse(mapping);
+        return mapping.update(key, it -> rewritePath(it, change));
     }
 
     /// Scenarios escape a dollar sign by doubling it.
+    private static UnaryOperator<String> escaped(UnaryOperator<String> change) {
+        return path -> change.apply(path.replace("$$", "$")).replace("$", "$$");
+    }
+
     private static Yaml rewritePath(Yaml path, UnaryOperator<String> change) {
-        return path instanceof Scalar(var place, var text, var type)
-                ? Parameters.protect(new Scalar(place, change.apply(text.replace("$$", "$")), type))
-                : path;
+        return path instanceof Scalar it ? it.withText(escaped(change).apply(it.text())) : path;
     }
 }

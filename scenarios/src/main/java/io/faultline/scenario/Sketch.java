@@ -4,7 +4,6 @@ import io.faultline.model.entity.NodeEntity;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.script.Action;
 import io.faultline.report.text.ShellWords;
-import io.faultline.scenario.format.Overrides;
 import io.faultline.scenario.format.Parameters;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
@@ -44,7 +43,7 @@ public record Sketch(Mapping tree, Optional<Source> file) {
 
     /// A scenario of which nothing is said but its version and its name.
     static Sketch named(String name) {
-        return new Sketch(new Mapping(Place.whole(name), List.of()))
+        return new Sketch(Mapping.empty(Place.whole(name)))
                 .put("apiVersion", text(Scenario.API_VERSION))
                 .put("name", text(name));
     }
@@ -273,12 +272,8 @@ public record Sketch(Mapping tree, Optional<Source> file) {
 
     /// Puts one more value at the end of a list.
     private Sketch add(String path, Yaml value) {
-        Yaml list = tree;
-        for (var key : path.split("\\.")) {
-            list = list instanceof Mapping mapping ? mapping.get(key).orElse(null) : null;
-        }
         var items = new ArrayList<Yaml>();
-        if (list instanceof Sequence(_, var before)) {
+        if (tree.find(path.split("\\.")).orElse(null) instanceof Sequence(_, var before)) {
             items.addAll(before);
         }
         items.add(value);
@@ -287,17 +282,7 @@ public record Sketch(Mapping tree, Optional<Source> file) {
 
     private Sketch put(String path, Yaml value) {
         var problems = new Problems();
-        var place = Place.whole(path);
-        var changed =
-                Overrides.put(
-                        tree,
-                        path,
-                        value,
-                        place,
-                        ScenarioParser.PARAMS,
-                        ScenarioParser.KEYS,
-                        ScenarioParser.FORMER_KEYS,
-                        problems);
+        var changed = ScenarioParser.OVERRIDES.put(tree, path, value, Place.whole(path), problems);
         complainOf(problems);
         return new Sketch(changed, file);
     }
@@ -321,6 +306,6 @@ public record Sketch(Mapping tree, Optional<Source> file) {
     }
 
     private static Scalar text(String text) {
-        return new Scalar(Place.whole(text), text, Yaml.Type.TEXT);
+        return new Scalar(Place.whole(text), text);
     }
 }

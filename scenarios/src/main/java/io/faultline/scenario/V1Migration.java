@@ -63,25 +63,17 @@ public final class V1Migration {
         for (var change : migration.findChanges().entrySet()) {
             var place = migration.written.nearestPosition(change.getKey());
             var problems = new Problems();
+            var value = Overrides.value(change.getValue(), place, problems);
             migrated =
-                    Overrides.put(
-                            migrated,
-                            change.getKey(),
-                            Overrides.value(change.getValue(), place, problems),
-                            place,
-                            ScenarioParser.PARAMS,
-                            ScenarioParser.KEYS,
-                            ScenarioParser.FORMER_KEYS,
-                            problems);
+                    ScenarioParser.OVERRIDES.put(migrated, change.getKey(), value, place, problems);
         }
         return migrated;
     }
 
     /// The `protocol` that the migration gives to a document without one.
     public static Yaml defaultProtocol() {
-        var nowhere = Place.whole(VERSION);
-        var version = new Scalar(nowhere, VERSION, Yaml.Type.TEXT);
-        var bare = new Mapping(nowhere, List.of()).completed(ScenarioParser.API_VERSION, version);
+        var bare =
+                Mapping.empty(Place.whole(VERSION)).completed(ScenarioParser.API_VERSION, VERSION);
         return apply(bare).get("protocol").orElseThrow();
     }
 

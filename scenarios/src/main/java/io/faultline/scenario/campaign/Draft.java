@@ -98,7 +98,7 @@ public record Draft(Mapping root) {
 
     /// The text at a place, if it is a scalar.
     public Optional<String> text(Path path) {
-        return at(path).filter(Scalar.class::isInstance).map(scalar -> ((Scalar) scalar).text());
+        return at(path).flatMap(Yaml::textAt);
     }
 
     /// How many entries the list at a place has; 0 if there is none.
@@ -141,15 +141,8 @@ public record Draft(Mapping root) {
 
     /// The same with a list of texts at a place where there is something else.
     public Draft withList(Path path, List<String> texts) {
-        return changed(
-                path,
-                _ ->
-                        new Sequence(
-                                NOWHERE,
-                                texts.stream()
-                                        .<Yaml>map(
-                                                text -> new Scalar(NOWHERE, text, Yaml.Type.TEXT))
-                                        .toList()));
+        var items = texts.stream().<Yaml>map(text -> new Scalar(NOWHERE, text)).toList();
+        return changed(path, _ -> new Sequence(NOWHERE, items));
     }
 
     /// The same with an entry first in a mapping, in place of some others.
@@ -157,16 +150,11 @@ public record Draft(Mapping root) {
         return changed(
                 path,
                 node -> {
-                    var entries = new ArrayList<Entry>();
-                    entries.add(
-                            new Entry(
-                                    new Scalar(NOWHERE, key, Yaml.Type.TEXT),
-                                    new Scalar(NOWHERE, text, Yaml.Type.TEXT)));
-                    ((Mapping) node)
-                            .entries().stream()
-                                    .filter(e -> !instead.contains(e.name()))
-                                    .forEach(entries::add);
-                    return new Mapping(((Mapping) node).place(), entries);
+                    var rest = ((Mapping) node).filter(e -> !instead.contains(e.name()));
+                    var entries = new ArrayList<>(rest.entries());
+                    entries.addFirst(
+                            new Entry(new Scalar(NOWHERE, key), new Scalar(NOWHERE, text)));
+                    return new Mapping(node.place(), entries);
                 });
     }
 
@@ -177,16 +165,7 @@ public record Draft(Mapping root) {
         if (last instanceof Integer index) {
             return without(parent, index, index + 1);
         }
-        return changed(
-                parent,
-                node -> {
-                    var mapping = (Mapping) node;
-                    return new Mapping(
-                            mapping.place(),
-                            mapping.entries().stream()
-                                    .filter(e -> !e.name().equals(last))
-                                    .toList());
-                });
+        return changed(parent, node -> ((Mapping) node).with((String) last, null));
     }
 
     /// The same without some entries of a list.
@@ -212,15 +191,9 @@ public record Draft(Mapping root) {
 
     private static Yaml renamed(Yaml node, UnaryOperator<String> change) {
         return switch (node) {
-            case Scalar(var place, var text, var type) ->
-                    new Scalar(place, change.apply(text), type);
+            case Scalar scalar -> scalar.withText(change.apply(scalar.text()));
             case Sequence(var place, var items) -> new Sequence(place, renamed(items, change));
-            case Mapping(var place, var entries) ->
-                    new Mapping(
-                            place,
-                            entries.stream()
-                                    .map(e -> new Entry(e.key(), renamed(e.value(), change)))
-                                    .toList());
+            case Mapping mapping -> mapping.mapValues(e -> renamed(e.value(), change));
         };
     }
 
@@ -249,16 +222,7 @@ public record Draft(Mapping root) {
         var rest = steps.subList(1, steps.size());
         return switch (node) {
             case Mapping mapping ->
-                    new Mapping(
-                            mapping.place(),
-                            mapping.entries().stream()
-                                    .map(e ->
-                                            e.name().equals(steps.getFirst())
-                                                    ? new Entry(
-                                                            e.key(),
-                                                            changed(e.value(), rest, change))
-                                                    : e)
-                                    .toList());
+                    mapping.update(steps.getFirst().toString(), it -> changed(it, rest, change));
             case Sequence list -> {
                 var items = new ArrayList<>(list.items());
                 int index = (Integer) steps.getFirst();

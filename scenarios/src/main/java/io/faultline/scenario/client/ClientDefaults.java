@@ -3,6 +3,7 @@ package io.faultline.scenario.client;
 import io.faultline.driver.Placeholders;
 import io.faultline.model.fault.ProgramFault;
 import io.faultline.scenario.format.JsonText;
+import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
@@ -11,8 +12,6 @@ import io.faultline.scenario.format.Yaml.Sequence;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// Fills in the defaults of a scenario file that declares `clients`, by rewriting its YAML tree.
 /// The rewrite is idempotent: the result does not change when it is written and read again.
@@ -24,44 +23,18 @@ public final class ClientDefaults {
 
     /// Hides the placeholders of requests from the substitution of parameters.
     public static Mapping escapePlaceholders(Mapping scenario) {
-        return scenario.get(CLIENTS_KEY)
-                .map(it ->
-                        scenario.with(
-                                CLIENTS_KEY,
-                                mapValues(
-                                        it, client -> escapeNode(client, savedValueNames(client)))))
-                .orElse(scenario);
+        return scenario.updateMapping(
+                CLIENTS_KEY, clients -> clients.mapValues(it -> escapeClient(it.value())));
     }
 
-    private static List<String> savedValueNames(Yaml client) {
-        var steps =
-                client instanceof Mapping settings
-                                && settings.get("setup").orElse(null) instanceof Yaml setup
-                        ? asList(setup)
-                        : List.<Yaml>of();
-        return steps.stream()
-                .flatMap(it ->
-                        it instanceof Mapping step
-                                        && step.get("save").orElse(null) instanceof Mapping save
-                                ? save.entries().stream()
-                                : Stream.empty())
-                .map(Entry::name)
-                .toList();
-    }
-
-    /// A single value stands for a list of one.
-    static List<Yaml> asList(Yaml node) {
-        return node instanceof Sequence(_, var items) ? items : List.of(node);
-    }
-
-    private static Yaml escapeNode(Yaml node, List<String> saved) {
-        return switch (node) {
-            case Scalar(var place, var text, var type) ->
-                    new Scalar(place, Placeholders.escape(text, saved), type);
-            case Sequence(var place, var items) ->
-                    new Sequence(place, items.stream().map(it -> escapeNode(it, saved)).toList());
-            case Mapping mapping -> mapValues(mapping, it -> escapeNode(it, saved));
-        };
+    private static Yaml escapeClient(Yaml client) {
+        var saved =
+                client.find("setup").map(Yaml::asList).orElse(List.of()).stream()
+                        .flatMap(step -> step.mappingAt("save").stream())
+                        .flatMap(save -> save.entries().stream())
+                        .map(Entry::name)
+                        .toList();
+        return client.mapScalars(it -> it.withText(Placeholders.escape(it.text(), saved)));
     }
 
     /// Adds the hosts of the clients and the defaults for phases, latency and swarm, and turns
@@ -72,22 +45,15 @@ public final class ClientDefaults {
         }
         var filled =
                 scenario.with(
-                        CLIENTS_KEY,
-                        mapValues(
-                                clients,
-                                client -> mapValues(client, ClientDefaults::withJsonAsText)));
-        filled =
-                updateSection(
-                        filled,
-                        "phases",
-                        phases ->
-                                withDefault(
-                                        withDefault(
-                                                withDefault(phases, "chaos", "30s"),
-                                                "quiet",
-                                                "15s"),
-                                        "verify",
-                                        "15s"));
+                                CLIENTS_KEY,
+                                clients.mapMappings(client ->
+                                        client.mapValues(it -> withJsonAsText(it.value()))))
+                        .updateSection(
+                                "phases",
+                                it ->
+                                        it.completed("chaos", "30s")
+                                                .completed("quiet", "15s")
+                                                .completed("verify", "15s"));
         if (!(filled.get("topology").orElse(null) instanceof Mapping topology
                 && topology.get("names").orElse(null) instanceof Sequence(var place, var names))) {
             return filled;
@@ -103,72 +69,44 @@ public final class ClientDefaults {
         var all =
                 topology.with(
                         "names", new Sequence(place, withClientHosts(names, scenario, clients)));
-        filled =
-                filled.with(
+        return filled.with(
                         "topology",
-                        updateSection(
-                                all, "network", network -> withDefault(network, "latency", "1ms")));
-        return filled.get("swarm").orElse(null) instanceof Mapping swarm
-                ? filled.with(
+                        all.updateSection("network", it -> it.completed("latency", "1ms")))
+                .updateMapping(
                         "swarm",
-                        withDefault(
-                                withDefault(swarm, "nodes", servers),
-                                "kinds",
-                                ProgramFault.DEFAULT_SWARM_KINDS.stream()
-                                        .<Yaml>map(kind ->
-                                                new Scalar(swarm.place(), kind, Yaml.Type.TEXT))
-                                        .toList()))
-                : filled;
+                        swarm ->
+                                withDefault(
+                                        withDefault(swarm, "nodes", servers),
+                                        "kinds",
+                                        defaultKinds(swarm.place())));
+    }
+
+    private static List<Yaml> defaultKinds(Place place) {
+        return ProgramFault.DEFAULT_SWARM_KINDS.stream()
+                .<Yaml>map(it -> new Scalar(place, it))
+                .toList();
     }
 
     private static Yaml withJsonAsText(Yaml node) {
-        if (node instanceof Sequence(var place, var requests)) {
-            return new Sequence(
-                    place, requests.stream().map(ClientDefaults::withJsonAsText).toList());
-        }
-        return node instanceof Mapping request && request.get("json").isPresent()
-                ? request.with("json", JsonText.convertToJson(request.get("json").get()))
-                : node;
+        return node instanceof Mapping request
+                ? request.update("json", JsonText::convertToJson)
+                : node.mapItems(ClientDefaults::withJsonAsText);
     }
 
     private static List<Yaml> withClientHosts(List<Yaml> given, Mapping scenario, Mapping clients) {
         var names = new ArrayList<>(given);
+        var known = given.stream().flatMap(it -> it.textAt().stream()).toList();
         for (var client : clients.entries()) {
             if (client.value() instanceof Mapping settings
                     && !ProgramClients.hasOnlyChecks(settings)
-                    && given.stream()
-                            .noneMatch(it ->
-                                    it instanceof Scalar name
-                                            && name.text().equals(client.name()))) {
+                    && !known.contains(client.name())) {
                 names.add(client.key());
             }
         }
         ProgramClients.queryHosts(scenario, clients).stream()
-                .filter(host ->
-                        given.stream()
-                                .noneMatch(it ->
-                                        it instanceof Scalar name
-                                                && name.text().equals(host.text())))
+                .filter(host -> !known.contains(host.text()))
                 .forEach(names::add);
         return names;
-    }
-
-    private static Yaml mapValues(Yaml node, UnaryOperator<Yaml> change) {
-        return node instanceof Mapping(var place, var entries)
-                ? new Mapping(
-                        place,
-                        entries.stream()
-                                .map(it -> new Entry(it.key(), change.apply(it.value())))
-                                .toList())
-                : node;
-    }
-
-    private static Mapping updateSection(
-            Mapping parent, String key, UnaryOperator<Mapping> change) {
-        var completed = parent.completed(key, new Mapping(parent.place(), List.of()));
-        return completed.get(key).orElseThrow() instanceof Mapping section
-                ? completed.with(key, change.apply(section))
-                : parent;
     }
 
     /// An empty list means the default too.
@@ -177,9 +115,5 @@ public final class ClientDefaults {
                 section.get(key).orElse(null) instanceof Sequence(_, var given) && given.isEmpty();
         return (isEmpty ? section.with(key, null) : section)
                 .completed(key, new Sequence(section.place(), items));
-    }
-
-    private static Mapping withDefault(Mapping section, String key, String value) {
-        return section.completed(key, new Scalar(section.place(), value, Yaml.Type.TEXT));
     }
 }

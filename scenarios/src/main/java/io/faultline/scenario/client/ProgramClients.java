@@ -46,7 +46,7 @@ public final class ProgramClients {
         if (!(scenario.get(CLIENTS_KEY).orElse(null) instanceof Mapping clients)) {
             return scenario;
         }
-        var none = new Mapping(clients.place(), List.of());
+        var none = Mapping.empty(clients.place());
         if (!(scenario.get(PROGRAMS_KEY).orElse(none) instanceof Mapping given)) {
             return scenario;
         }
@@ -54,8 +54,7 @@ public final class ProgramClients {
         var rest = mover.moveFrom(clients);
         return rest.equals(clients)
                 ? scenario
-                : scenario.completed(PROGRAMS_KEY, none)
-                        .with(PROGRAMS_KEY, new Mapping(given.place(), mover.programs))
+                : scenario.put(PROGRAMS_KEY, new Mapping(given.place(), mover.programs))
                         .with(CLIENTS_KEY, rest);
     }
 
@@ -85,11 +84,7 @@ public final class ProgramClients {
     }
 
     private static Mapping select(Mapping settings, boolean isOfChecks) {
-        return new Mapping(
-                settings.place(),
-                settings.entries().stream()
-                        .filter(it -> CHECK_KEYS.contains(it.name()) == isOfChecks)
-                        .toList());
+        return settings.filter(it -> CHECK_KEYS.contains(it.name()) == isOfChecks);
     }
 
     /// @param isNative whether a command takes the directory, image and environment of the client
@@ -98,21 +93,15 @@ public final class ProgramClients {
         for (var check : checksOf(settings).entries()) {
             if (check.value() instanceof Mapping program && isProgram(program)) {
                 var place = check.key().place();
-                var name = new Scalar(place, client + "-" + check.name(), Yaml.Type.TEXT);
+                var name = new Scalar(place, client + "-" + check.name());
                 boolean inherits =
                         isNative
                                 && program.get(COMMAND_KEY).isPresent()
                                 && program.get("image").isEmpty();
                 addProgram(
                         name,
-                        inherits
-                                ? program.completed(
-                                        "like", new Scalar(place, client, Yaml.Type.TEXT))
-                                : program);
-                moved =
-                        moved.with(
-                                check.name(),
-                                new Mapping(place, List.of()).completed(PROGRAM_KEY, name));
+                        inherits ? program.completed("like", new Scalar(place, client)) : program);
+                moved = moved.with(check.name(), Mapping.of(PROGRAM_KEY, name));
             }
         }
         return moved.entries().isEmpty() ? settings : settings.with(CHECKS_KEY, moved);
@@ -143,22 +132,16 @@ public final class ProgramClients {
     }
 
     private static Mapping checksOf(Yaml client) {
-        return client instanceof Mapping settings
-                        && settings.get(CHECKS_KEY).orElse(null) instanceof Mapping checks
-                ? checks
-                : new Mapping(client.place(), List.of());
+        return client.mappingAt(CHECKS_KEY).orElse(Mapping.empty(client.place()));
     }
 
     private static List<Yaml> listedNames(Mapping clients) {
-        return clients.get(LIST_KEY).map(ClientDefaults::asList).orElse(List.of());
+        return clients.get(LIST_KEY).map(Yaml::asList).orElse(List.of());
     }
 
     private static Stream<Yaml> checkSettings(Entry client, String key) {
         return checksOf(client.value()).entries().stream()
-                .flatMap(it ->
-                        it.value() instanceof Mapping check
-                                ? check.get(key).stream()
-                                : Stream.empty());
+                .flatMap(it -> it.value().find(key).stream());
     }
 
     static boolean hasOnlyChecks(Mapping client) {
@@ -171,18 +154,13 @@ public final class ProgramClients {
         var hosts =
                 clients.entries().stream()
                         .filter(it -> checkSettings(it, "query").findAny().isPresent())
-                        .map(it ->
-                                new Scalar(
-                                        it.key().place(),
-                                        Clients.queryHostOf(it.name()),
-                                        Yaml.Type.TEXT))
+                        .map(it -> new Scalar(it.key().place(), Clients.queryHostOf(it.name())))
                         .collect(Collectors.toCollection(ArrayList::new));
         boolean hasEpisodes =
-                scenario.get("faults").map(ClientDefaults::asList).orElse(List.of()).stream()
-                        .anyMatch(it ->
-                                it instanceof Mapping fault && fault.get("episode").isPresent());
+                scenario.get("faults").map(Yaml::asList).orElse(List.of()).stream()
+                        .anyMatch(it -> it.find("episode").isPresent());
         if (hasEpisodes && !listedNames(clients).isEmpty()) {
-            hosts.add(new Scalar(clients.place(), EffectSettings.HOST.name(), Yaml.Type.TEXT));
+            hosts.add(new Scalar(clients.place(), EffectSettings.HOST.name()));
         }
         return hosts;
     }
@@ -200,8 +178,7 @@ public final class ProgramClients {
     }
 
     private static Stream<Scalar> hostsOf(Scalar name, Mapping scenario) {
-        return scenario.get(PROGRAMS_KEY).orElse(null) instanceof Mapping all
-                        && all.get(name.text()).orElse(null) instanceof Mapping program
+        return scenario.find(PROGRAMS_KEY, name.text()).orElse(null) instanceof Mapping program
                 ? ProgramPaths.hostNames(name, program, ProgramSettings.MAX_REPLICAS).stream()
                 : Stream.of(name);
     }

@@ -5,7 +5,6 @@ import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
-import io.faultline.scenario.format.Yaml.Sequence;
 import io.faultline.scenario.format.YamlReader;
 
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ record ComposeDocument(Mapping tree, List<List<String>> resetPaths) {
                         .map(it ->
                                 values.readMapping(
                                         stripTags(resolveMergeKeys(it, values), List.of(), resets)))
-                        .orElse(Trees.emptyMapping(Place.whole(file)));
+                        .orElse(Mapping.empty(Place.whole(file)));
         return new ComposeDocument(tree, List.copyOf(resets));
     }
 
@@ -51,14 +50,10 @@ record ComposeDocument(Mapping tree, List<List<String>> resetPaths) {
 
     /// A mapping's own keys win over merged ones, and earlier merged mappings over later ones.
     private static Yaml resolveMergeKeys(Yaml node, Values values) {
-        if (node instanceof Sequence(var place, var items)) {
-            return new Sequence(
-                    place, items.stream().map(it -> resolveMergeKeys(it, values)).toList());
+        if (!(node instanceof Mapping given)) {
+            return node.mapItems(it -> resolveMergeKeys(it, values));
         }
-        if (!(Trees.mapValues(node, it -> resolveMergeKeys(it.value(), values))
-                instanceof Mapping own)) {
-            return node;
-        }
+        var own = given.mapValues(it -> resolveMergeKeys(it.value(), values));
         var entries = new LinkedHashMap<String, Entry>();
         for (var entry : own.entries()) {
             if (entry.name().equals(MERGE_KEY)) {

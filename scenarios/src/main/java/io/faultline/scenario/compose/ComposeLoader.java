@@ -43,7 +43,7 @@ final class ComposeLoader {
     /// @param directory the base of the relative paths in all these files
     /// @param named where the files are named
     Mapping load(List<Path> files, Path directory, Variables variables, Place named) {
-        var project = Trees.emptyMapping(named);
+        var project = Mapping.empty(named);
         for (var file : files) {
             var document = loadDocument(file, named);
             if (document.isEmpty()) {
@@ -51,10 +51,9 @@ final class ComposeLoader {
             }
             var loaded = interpolateAndExpand(document.get(), directory, variables);
             var tree =
-                    Trees.updateValue(
-                            loaded.tree,
+                    loaded.tree.updateMapping(
                             SERVICES_KEY,
-                            all -> Trees.mapValues(all, it -> resolveExtends(loaded, it, 0)));
+                            all -> all.mapValues(it -> resolveExtends(loaded, it, 0)));
             includesInProgress.add(file.toAbsolutePath().normalize());
             for (var include : Trees.find(tree, "include").map(Trees::items).orElse(List.of())) {
                 tree = resolveInclude(tree, include, directory, variables);
@@ -85,7 +84,7 @@ final class ComposeLoader {
         return readText(file, named)
                 .map(it ->
                         new EnvFile(file.toString(), it, variables, problems).read(earlier, isRaw))
-                .orElse(Trees.emptyMapping(named));
+                .orElse(Mapping.empty(named));
     }
 
     /// The Compose files that have been read and are private, such as an override that git ignores.
@@ -215,7 +214,7 @@ final class ComposeLoader {
             variables = variables.withDefaults(readEnvFile(file, place, outer, Map.of(), false));
         }
         var included = load(files, own, variables, place);
-        var resources = Trees.emptyMapping(place);
+        var resources = Mapping.empty(place);
         for (var kind : RESOURCE_KEYS) {
             if (Trees.find(included, kind).isPresent()) {
                 resources = Trees.put(resources, included.entry(kind).orElseThrow());

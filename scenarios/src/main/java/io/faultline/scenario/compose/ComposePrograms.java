@@ -58,7 +58,7 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
                 new Values(problems)
                         .readMapping(
                                 scenario.get(PROGRAMS_KEY)
-                                        .orElse(Trees.emptyMapping(given.get().place())));
+                                        .orElse(Mapping.empty(given.get().place())));
         return readProject(given.get())
                 .filter(_ -> problems.count() == before)
                 .map(project -> withServices(scenario, project, given.get(), written))
@@ -69,33 +69,23 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
 
     /// Unless a scenario lists its own goals or turns progress off, no service may stay down.
     private static Mapping expectingProgramsUp(Mapping scenario, Place place) {
-        var none = Trees.emptyMapping(place);
+        var none = Mapping.empty(place);
         if (!(Trees.find(scenario, "expect").orElse(none) instanceof Mapping expect)
                 || expect.get("progress").orElse(none) instanceof Scalar progress
                         && progress.text().equals("off")) {
             return scenario;
         }
-        var goal =
-                none.completed(
-                        new ProgramsUp().name(),
-                        none.completed("within", Trees.textScalar(place, "auto")));
-        return scenario.completed("expect", none)
-                .with(
-                        "expect",
-                        expect.completed("eventually", new Yaml.Sequence(place, List.of(goal))));
+        var goal = none.completed(new ProgramsUp().name(), none.completed("within", "auto"));
+        return scenario.put(
+                "expect", expect.completed("eventually", new Yaml.Sequence(place, List.of(goal))));
     }
 
     /// A recreated container can get a new address. The kinds are written out, so a stored search
     /// keeps its own.
     private static Mapping withDefaultFaults(Mapping scenario) {
-        return Trees.updateValue(
-                scenario,
+        return scenario.updateMapping(
                 "swarm",
-                it ->
-                        it instanceof Mapping swarm
-                                ? swarm.completed(
-                                        "kinds", Unbinder.any(ProgramFault.COMPOSE_SWARM_KINDS))
-                                : it);
+                it -> it.completed("kinds", Unbinder.any(ProgramFault.COMPOSE_SWARM_KINDS)));
     }
 
     /// Makes the paths of a stored scenario absolute.
@@ -172,8 +162,7 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
             var override =
                     new Values(dataFiles.problems())
                             .readMapping(
-                                    entry.map(Entry::value)
-                                            .orElse(Trees.emptyMapping(service.place())));
+                                    entry.map(Entry::value).orElse(Mapping.empty(service.place())));
             if (service.replicas() > 0 || entry.isPresent()) {
                 all.put(service.name(), new ProgramTree(service, override));
                 others = others.with(entry.map(Entry::name).orElse(""), null);
@@ -185,7 +174,7 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
                 all.values().stream()
                         .map(it ->
                                 new Entry(
-                                        Trees.textScalar(it.service().place(), it.programName()),
+                                        new Scalar(it.service().place(), it.programName()),
                                         it.buildSettings(
                                                 buildCommand(project, it.service(), given), all)));
         var programs =
@@ -203,9 +192,7 @@ public record ComposePrograms(DataFiles dataFiles, Map<String, String> environme
                                 .toList(),
                         RESOLVED_KEY,
                         Optional.of(new ComposeSettings.Resolved(containers, notes)));
-        return scenario.with(COMPOSE_KEY, Unbinder.tree(resolved))
-                .completed(PROGRAMS_KEY, programs)
-                .with(PROGRAMS_KEY, programs);
+        return scenario.with(COMPOSE_KEY, Unbinder.tree(resolved)).put(PROGRAMS_KEY, programs);
     }
 
     private void checkPrograms(Map<String, ProgramTree> all, Yaml given, Mapping others) {

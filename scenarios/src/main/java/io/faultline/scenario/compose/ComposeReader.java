@@ -89,20 +89,14 @@ public final class ComposeReader {
         var files = selection.filesToMerge(given, values);
         var name = resolveProjectName(files, directory, given);
         var variables =
-                given.withDefaults(
-                        Trees.emptyMapping(place)
-                                .completed(PROJECT_NAME_VARIABLE, Trees.textScalar(place, name)));
+                given.withDefaults(Mapping.empty(place).completed(PROJECT_NAME_VARIABLE, name));
         var tree = loader.load(files, selection.projectDirectory(), variables, place);
         ServiceKeys.reportUnknownKeys(tree.entries(), TOP_LEVEL_KEYS, problems);
-        var all = values.readMapping(tree.get(SERVICES_KEY).orElse(Trees.emptyMapping(place)));
+        var all = values.readMapping(tree.get(SERVICES_KEY).orElse(Mapping.empty(place)));
         var selected = activeServices(withoutExcluded(all), variables);
         var running =
-                (Mapping)
-                        Trees.mapValues(
-                                selected,
-                                it ->
-                                        withResolvedEnvironment(
-                                                values.readMapping(it.value()), variables));
+                selected.mapValues(
+                        it -> withResolvedEnvironment(values.readMapping(it.value()), variables));
         var excluded =
                 selection.exclusions().stream().map(Scalar::text).collect(Collectors.toSet());
         var reader = new ServiceReader(name, directory, tree, running, excluded, values);
@@ -229,10 +223,7 @@ public final class ComposeReader {
             value.ifPresent(it -> known.put(entry.name(), it));
             own.put(
                     entry.name(),
-                    value.map(it ->
-                                    new Entry(
-                                            entry.key(),
-                                            Trees.textScalar(entry.value().place(), it)))
+                    value.map(it -> new Entry(entry.key(), new Scalar(entry.value().place(), it)))
                             .orElse(entry));
         }
         var scope = variables.withDefaults(new Mapping(service.place(), List.copyOf(own.values())));

@@ -73,8 +73,7 @@ public record ComposeSelection(
                         .flatMap(it ->
                                 values
                                         .parseWith(
-                                                Trees.textScalar(place, it),
-                                                projectDirectory()::resolve)
+                                                new Scalar(place, it), projectDirectory()::resolve)
                                         .stream())
                         .map(Path::normalize)
                         .toList();

@@ -69,9 +69,7 @@ public final class EnvFile {
                             : Optional.of(isRaw ? parts[1] : parseValue(place, parts[1], known));
             value.ifPresent(it -> {
                 known.put(name, it);
-                entries.put(
-                        name,
-                        new Entry(Trees.textScalar(place, name), Trees.textScalar(place, it)));
+                entries.put(name, new Entry(new Scalar(place, name), new Scalar(place, it)));
             });
         }
         return new Mapping(Place.whole(file), List.copyOf(entries.values()));

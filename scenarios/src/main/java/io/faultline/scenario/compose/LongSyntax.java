@@ -33,18 +33,13 @@ record LongSyntax(Path directory, Variables variables, Values values) {
     }
 
     private Yaml mapEach(Yaml all, UnaryOperator<Mapping> change) {
-        return Trees.mapValues(
-                values.readMapping(all), it -> change.apply(values.readMapping(it.value())));
+        return values.readMapping(all)
+                .mapValues(it -> change.apply(values.readMapping(it.value())));
     }
 
     private Mapping expandService(Mapping service) {
-        return (Mapping)
-                Trees.mapValues(
-                        service,
-                        it ->
-                                Trees.isNull(it.value())
-                                        ? it.value()
-                                        : expandSetting(it.name(), it.value()));
+        return service.mapValues(
+                it -> Trees.isNull(it.value()) ? it.value() : expandSetting(it.name(), it.value()));
     }
 
     private Yaml expandSetting(String key, Yaml value) {
@@ -56,10 +51,8 @@ record LongSyntax(Path directory, Variables variables, Values values) {
             case "depends_on" ->
                     expandNameList(
                             value,
-                            it ->
-                                    singletonMapping(
-                                            "condition", Trees.textScalar(it, "service_started")));
-            case "networks", "models" -> expandNameList(value, Trees::emptyMapping);
+                            it -> Mapping.of("condition", new Scalar(it, "service_started")));
+            case "networks", "models" -> expandNameList(value, Mapping::empty);
             case "env_file" -> indexByIdentity(value, "path", this::expandEnvFile);
             case "volumes" -> indexByIdentity(value, "target", this::expandVolume);
             case "secrets" ->
@@ -72,12 +65,8 @@ record LongSyntax(Path directory, Variables variables, Values values) {
         };
     }
 
-    private static Mapping singletonMapping(String key, Yaml value) {
-        return Trees.emptyMapping(value.place()).completed(key, value);
-    }
-
     private Mapping expandScalar(Yaml value, String key) {
-        return value instanceof Scalar ? singletonMapping(key, value) : values.readMapping(value);
+        return value instanceof Scalar ? Mapping.of(key, value) : values.readMapping(value);
     }
 
     private Mapping expandBuild(Mapping build) {
@@ -96,36 +85,33 @@ record LongSyntax(Path directory, Variables variables, Values values) {
         if (!(value instanceof Sequence(var place, var items))) {
             return values.readMapping(value);
         }
-        var pairs = Trees.emptyMapping(place);
+        var pairs = Mapping.empty(place);
         for (var item : items) {
             var parts = values.readText(item).orElse("").split("=", 2);
             var text =
                     parts.length == 2
-                            ? Trees.textScalar(item.place(), parts[1])
+                            ? new Scalar(item.place(), parts[1])
                             : new Scalar(item.place(), "", Yaml.Type.NULL);
-            pairs = Trees.put(pairs, new Entry(Trees.textScalar(item.place(), parts[0]), text));
+            pairs = Trees.put(pairs, new Entry(new Scalar(item.place(), parts[0]), text));
         }
         return pairs;
     }
 
     private Yaml expandNameList(Yaml value, Function<Place, Yaml> settings) {
         return value instanceof Sequence
-                ? Trees.mapValues(expandKeyValueList(value), it -> settings.apply(it.key().place()))
+                ? expandKeyValueList(value).mapValues(it -> settings.apply(it.key().place()))
                 : values.readMapping(value);
     }
 
     private Mapping indexByIdentity(Yaml value, String identity, Function<Yaml, Mapping> expand) {
-        var all = Trees.emptyMapping(value.place());
+        var all = Mapping.empty(value.place());
         for (var item : Trees.items(value)) {
             var settings = expand.apply(item);
             var key = values.readText(settings, identity).filter(it -> !it.isEmpty());
             if (key.isEmpty()) {
                 values.problems().add(item.place(), "this entry needs a " + identity);
             } else {
-                all =
-                        Trees.put(
-                                all,
-                                new Entry(Trees.textScalar(item.place(), key.get()), settings));
+                all = Trees.put(all, new Entry(new Scalar(item.place(), key.get()), settings));
             }
         }
         return all;
@@ -142,22 +128,21 @@ record LongSyntax(Path directory, Variables variables, Values values) {
                         .or(() -> values.readText(grant, "source"))
                         .orElse("");
         var absolute = target.startsWith("/") ? target : targetDirectory + target;
-        return grant.with("target", null)
-                .completed("target", Trees.textScalar(item.place(), absolute));
+        return grant.with("target", null).completed("target", new Scalar(item.place(), absolute));
     }
 
     private Mapping expandVolume(Yaml item) {
         var volume =
                 item instanceof Scalar
                         ? values.parseWith(item, it -> parseShortVolume(item.place(), it))
-                                .orElse(singletonMapping("target", item))
+                                .orElse(Mapping.of("target", item))
                         : values.readMapping(item);
         var cleaned =
                 Trees.updateValue(
                         volume,
                         "target",
                         it ->
-                                Trees.textScalar(
+                                new Scalar(
                                         it.place(),
                                         values.parseWith(it, LongSyntax::normaliseTarget)
                                                 .orElse("")));
@@ -184,30 +169,23 @@ record LongSyntax(Path directory, Variables variables, Values values) {
         }
         boolean isBind = parts.size() > 1 && (hasDrive || "./~".indexOf(text.charAt(0)) >= 0);
         var volume =
-                singletonMapping("type", Trees.textScalar(place, isBind ? "bind" : "volume"))
-                        .completed(
-                                "target",
-                                Trees.textScalar(place, parts.get(parts.size() > 1 ? 1 : 0)));
+                Mapping.of("type", new Scalar(place, isBind ? "bind" : "volume"))
+                        .completed("target", parts.get(parts.size() > 1 ? 1 : 0));
         if (parts.size() > 1) {
-            volume = volume.completed("source", Trees.textScalar(place, parts.getFirst()));
+            volume = volume.completed("source", parts.getFirst());
         }
         var options = parts.size() > 2 ? List.of(parts.get(2).split(",")) : List.<String>of();
         if (options.contains("nocopy")) {
-            volume =
-                    volume.completed(
-                            "volume", singletonMapping("nocopy", Trees.textScalar(place, "true")));
+            volume = volume.completed("volume", Mapping.of("nocopy", new Scalar(place, "true")));
         }
-        return volume.completed(
-                "read_only", Trees.textScalar(place, String.valueOf(options.contains("ro"))));
+        return volume.completed("read_only", String.valueOf(options.contains("ro")));
     }
 
     private Mapping withAbsolutePath(Mapping settings, String key) {
         return Trees.updateValue(
                 settings,
                 key,
-                it ->
-                        Trees.textScalar(
-                                it.place(), values.parseWith(it, this::absolutePath).orElse("")));
+                it -> new Scalar(it.place(), values.parseWith(it, this::absolutePath).orElse("")));
     }
 
     private String absolutePath(String path) {

@@ -3,6 +3,7 @@ package io.faultline.scenario.compose;
 import io.faultline.model.RecordCopier;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.program.PrivateValues;
 
 import java.nio.charset.StandardCharsets;
@@ -160,7 +161,7 @@ public record PrivateSettings(ComposeProject project) {
                                 false,
                                 settings.profiles(),
                                 settings.exclude().stream()
-                                        .map(it -> Trees.textScalar(place, it))
+                                        .map(it -> new Scalar(place, it))
                                         .toList(),
                                 place),
                         environment,

@@ -41,7 +41,7 @@ public final class PrivateSources {
 
     /// The scenario with references to stored values. One that no source has stays as it is.
     public Mapping resolve() {
-        var absolute = mapReferences(scenario, it -> withText(it, absolute(it).toString()));
+        var absolute = mapReferences(scenario, it -> it.withText(absolute(it).toString()));
         var open = new ArrayList<Scalar>();
         mapReferences(
                 absolute,
@@ -80,7 +80,7 @@ public final class PrivateSources {
                         .filter(it -> !it.isCurrent())
                         .toList(),
                 stored);
-        return mapReferences(absolute, it -> withText(it, replacement(referenceOf(it), stored)));
+        return mapReferences(absolute, it -> it.withText(replacement(referenceOf(it), stored)));
     }
 
     private String replacement(Reference reference, Map<Reference, Reference> stored) {
@@ -136,20 +136,15 @@ public final class PrivateSources {
     /// Rewrites the paths of the env files to which a tree refers.
     public static Mapping rewriteEnvFiles(Mapping tree, UnaryOperator<String> change) {
         return mapReferences(
-                tree, it -> withText(it, referenceOf(it).withEnvFile(change).toString()));
+                tree, it -> it.withText(referenceOf(it).withEnvFile(change).toString()));
     }
 
     private static Mapping mapReferences(Mapping tree, UnaryOperator<Scalar> change) {
         return (Mapping)
-                Trees.mapScalars(
-                        tree, it -> PrivateValues.isReference(it.text()) ? change.apply(it) : it);
+                tree.mapScalars(it -> PrivateValues.isReference(it.text()) ? change.apply(it) : it);
     }
 
     private static Reference referenceOf(Scalar scalar) {
         return Reference.parse(scalar.text()).orElseThrow();
-    }
-
-    private static Scalar withText(Scalar scalar, String text) {
-        return new Scalar(scalar.place(), text, scalar.type());
     }
 }

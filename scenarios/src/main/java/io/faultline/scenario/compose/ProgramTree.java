@@ -90,7 +90,7 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
         if (text("container_name").isEmpty()) {
             for (var host :
                     ProgramPaths.hostNames(
-                            Trees.textScalar(service.place(), programName()),
+                            new Scalar(service.place(), programName()),
                             settings,
                             ProgramSettings.MAX_REPLICAS)) {
                 names.put(
@@ -154,14 +154,7 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
         return Trees.updateValue(
                 merged,
                 "volumes",
-                volumes ->
-                        Trees.mapScalars(
-                                volumes,
-                                it ->
-                                        new Scalar(
-                                                it.place(),
-                                                Volume.asShared(it.text()),
-                                                it.type())));
+                list -> list.mapScalars(it -> it.withText(Volume.asShared(it.text()))));
     }
 
     private static Yaml merge(Yaml own, Entry override) {
@@ -192,20 +185,14 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
     private void addContainerSettings(Map<String, Yaml> settings, Optional<String> build) {
         var place =
                 service.place(service.mergedYaml().get("image").isPresent() ? "image" : "build");
-        var image =
-                Trees.emptyMapping(place)
-                        .completed("name", Trees.textScalar(place, service.image()));
-        settings.put(
-                "image",
-                build.map(it -> image.completed("build", Trees.textScalar(place, it)))
-                        .orElse(image));
+        var image = Mapping.of("name", new Scalar(place, service.image()));
+        settings.put("image", build.map(it -> image.completed("build", it)).orElse(image));
         service.entrypoint()
                 .ifPresent(it -> settings.put("entrypoint", toSequence(it, "entrypoint")));
         service.command().ifPresent(it -> settings.put("command", toSequence(it, "command")));
         BiConsumer<String, Optional<String>> add =
                 (key, text) ->
-                        text.ifPresent(
-                                it -> settings.put(key, Trees.textScalar(service.place(key), it)));
+                        text.ifPresent(it -> settings.put(key, new Scalar(service.place(key), it)));
         add.accept("user", service.user());
         add.accept("working_dir", service.workingDir());
         add.accept("stop_signal", service.stopSignal());
@@ -235,7 +222,7 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
 
     private static Yaml mountSetting(Mount mount) {
         var options = String.join(",", mount.options());
-        return Trees.textScalar(
+        return new Scalar(
                 mount.place(),
                 mount.source().map(it -> it + ":").orElse("")
                         + mount.target()
@@ -252,7 +239,7 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
                 (key, time) ->
                         time.filter(Duration::isPositive)
                                 .map(it ->
-                                        Trees.textScalar(
+                                        new Scalar(
                                                 service.place(HEALTHCHECK_KEY, key),
                                                 Durations.print(it)))
                                 .ifPresent(it -> settings.put(key, it));
@@ -272,13 +259,13 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
     private void addRestartSettings(Map<String, Yaml> settings) {
         var place = service.place("restart");
         if (service.restartPolicy() != Restart.NEVER) {
-            settings.put("restartAfter", Trees.textScalar(place, FIRST_RESTART_DELAY));
+            settings.put("restartAfter", new Scalar(place, FIRST_RESTART_DELAY));
             if (scenarioOverrides.get("restartAfter").isEmpty()) {
-                settings.put("maxRestartDelay", Trees.textScalar(place, MAX_RESTART_DELAY));
+                settings.put("maxRestartDelay", new Scalar(place, MAX_RESTART_DELAY));
             }
         }
         if (service.restartPolicy() == Restart.ON_FAILURE) {
-            settings.put("restartOn", Trees.textScalar(place, "failure"));
+            settings.put("restartOn", new Scalar(place, "failure"));
         }
     }
 
@@ -286,8 +273,7 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
         var variables = new LinkedHashMap<String, Yaml>();
         service.environment()
                 .forEach((name, value) ->
-                        variables.put(
-                                name, Trees.textScalar(service.place("environment", name), value)));
+                        variables.put(name, new Scalar(service.place("environment", name), value)));
         return toMapping(service.place(), variables);
     }
 
@@ -296,27 +282,22 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
                 .map(it -> it.toLowerCase(Locale.ROOT))
                 .distinct()
                 .filter(it -> isReplicated() || !it.equals(programName()))
-                .<Yaml>map(it -> Trees.textScalar(service.place(), it))
+                .<Yaml>map(it -> new Scalar(service.place(), it))
                 .toList();
     }
 
     /// The entry of `depends_on` with which another program waits for this one. A program that
     /// replaces the image has a health check only if the scenario gives it one.
     private Mapping dependsOnEntry(Dependency dependency) {
-        var place = dependency.place();
-        var entry =
-                Trees.emptyMapping(place)
-                        .completed("program", Trees.textScalar(place, programName()));
+        var entry = Mapping.of("program", new Scalar(dependency.place(), programName()));
         return runsImage() || dependency.condition() != Condition.SERVICE_HEALTHY
-                ? entry.completed(
-                        "condition", Trees.textScalar(place, dependency.condition().key()))
+                ? entry.completed("condition", dependency.condition().key())
                 : entry;
     }
 
     private Sequence toSequence(List<String> words, String... path) {
         var place = service.place(path);
-        return new Sequence(
-                place, words.stream().<Yaml>map(it -> Trees.textScalar(place, it)).toList());
+        return new Sequence(place, words.stream().<Yaml>map(it -> new Scalar(place, it)).toList());
     }
 
     private static void putListUnlessEmpty(
@@ -336,7 +317,7 @@ record ProgramTree(ComposeService service, Mapping scenarioOverrides) {
                 values.entrySet().stream()
                         .map(it ->
                                 new Entry(
-                                        Trees.textScalar(it.getValue().place(), it.getKey()),
+                                        new Scalar(it.getValue().place(), it.getKey()),
                                         it.getValue()))
                         .toList());
     }

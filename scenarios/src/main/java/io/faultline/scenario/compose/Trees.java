@@ -10,7 +10,6 @@ import io.faultline.scenario.format.Yaml.Sequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -19,26 +18,12 @@ final class Trees {
 
     private Trees() {}
 
-    static Scalar textScalar(Place place, String text) {
-        return new Scalar(place, text, Yaml.Type.TEXT);
-    }
-
-    static Mapping emptyMapping(Place place) {
-        return new Mapping(place, List.of());
-    }
-
     static boolean isNull(Yaml node) {
         return node instanceof Scalar scalar && scalar.type() == Yaml.Type.NULL;
     }
 
     static Optional<Yaml> find(Yaml node, String... path) {
-        var found = Optional.of(node);
-        for (var key : path) {
-            found =
-                    found.flatMap(
-                            it -> it instanceof Mapping all ? all.get(key) : Optional.empty());
-        }
-        return found.filter(it -> !isNull(it));
+        return node.find(path).filter(it -> !isNull(it));
     }
 
     /// The entries of the mapping at a path; none if something else is there.
@@ -48,10 +33,7 @@ final class Trees {
 
     /// The items of a list, or else the value itself.
     static List<Yaml> items(Yaml node) {
-        if (node instanceof Sequence list) {
-            return list.items();
-        }
-        return isNull(node) ? List.of() : List.of(node);
+        return isNull(node) ? List.of() : node.asList();
     }
 
     /// Replaces the entry with the same key, or adds it at the end.
@@ -66,26 +48,12 @@ final class Trees {
         return find(mapping, key).map(it -> mapping.with(key, change.apply(it))).orElse(mapping);
     }
 
-    /// Changes each value of a mapping; anything else stays as it is.
-    static Yaml mapValues(Yaml node, Function<Entry, Yaml> change) {
-        return node instanceof Mapping(var place, var entries)
-                ? new Mapping(
-                        place,
-                        entries.stream().map(it -> new Entry(it.key(), change.apply(it))).toList())
-                : node;
-    }
-
     static Mapping remove(Mapping mapping, List<String> path) {
         if (path.size() == 1) {
             return mapping.with(path.getFirst(), null);
         }
-        return updateValue(
-                mapping,
-                path.getFirst(),
-                it ->
-                        it instanceof Mapping inner
-                                ? remove(inner, path.subList(1, path.size()))
-                                : it);
+        return mapping.updateMapping(
+                path.getFirst(), it -> remove(it, path.subList(1, path.size())));
     }
 
     /// The positions of a value and of all its parts.
@@ -95,15 +63,5 @@ final class Trees {
                         ? list.items().stream()
                         : entries(node).stream().map(Entry::value);
         return Stream.concat(Stream.of(node.place()), parts.flatMap(Trees::sourcePositions));
-    }
-
-    /// Changes each scalar of a tree, but not its keys.
-    static Yaml mapScalars(Yaml node, UnaryOperator<Scalar> change) {
-        return switch (node) {
-            case Scalar scalar -> change.apply(scalar);
-            case Sequence(var place, var items) ->
-                    new Sequence(place, items.stream().map(it -> mapScalars(it, change)).toList());
-            case Mapping _ -> mapValues(node, it -> mapScalars(it.value(), change));
-        };
     }
 }

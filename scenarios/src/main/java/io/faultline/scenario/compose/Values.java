@@ -86,7 +86,7 @@ record Values(Problems problems) {
         if (!Trees.isNull(node)) {
             wrongTypeMessage(node, "a mapping");
         }
-        return Trees.emptyMapping(node.place());
+        return Mapping.empty(node.place());
     }
 
     private String wrongTypeMessage(Yaml node, String expected) {

@@ -4,6 +4,7 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -83,13 +84,10 @@ final class Variables {
 
     /// Interpolates all values of a tree, but not its keys.
     Yaml interpolate(Yaml node) {
-        return Trees.mapScalars(
-                node,
-                it ->
-                        it.text().contains("$")
-                                ? Trees.textScalar(
-                                        it.place(), interpolate(it.place(), it.text(), Map.of()))
-                                : it);
+        return node.mapScalars(it ->
+                it.text().contains("$")
+                        ? new Scalar(it.place(), interpolate(it.place(), it.text(), Map.of()))
+                        : it);
     }
 
     /// @param fallback the values of variables that the project does not set

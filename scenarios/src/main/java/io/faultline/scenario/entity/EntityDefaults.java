@@ -9,7 +9,6 @@ import io.faultline.scenario.format.Yaml.Sequence;
 import io.faultline.scenario.program.ProgramPaths;
 
 import java.util.ArrayList;
-import java.util.List;
 
 /// Preprocesses the YAML tree of a scenario with entities: makes source paths absolute, derives the
 /// topology, and lets faults name methods without the prefix `own.`.
@@ -38,64 +37,36 @@ public record EntityDefaults(DataFiles inputs) {
         }
         var topology =
                 ProgramPaths.topologyWithDefaults(scenario, new Sequence(entities.place(), names));
-        var completed =
-                scenario.with(KEY, resolved)
-                        .completed("topology", topology)
-                        .with("topology", withLatency(topology));
-        return completed
-                .get("faults")
-                .map(it -> completed.with("faults", withOwnMessages(it, false)))
-                .orElse(completed);
+        return scenario.with(KEY, resolved)
+                .put("topology", withLatency(topology))
+                .update("faults", it -> withOwnMessages(it, false));
     }
 
     private Mapping withAbsoluteSource(Mapping entity) {
-        if (!(entity.get(CLASS_KEY).orElse(null)
-                instanceof Scalar(var place, var text, var type))) {
+        if (!(entity.get(CLASS_KEY).orElse(null) instanceof Scalar source)) {
             return entity;
         }
         var paths = new ProgramPaths(inputs);
-        return entity.with(
-                CLASS_KEY,
-                new Scalar(
-                        place,
-                        SourceReference.mapFile(
-                                text,
-                                file ->
-                                        ((Scalar) paths.resolveFile(new Scalar(place, file, type)))
-                                                .text()),
-                        type));
+        var absolute =
+                SourceReference.mapFile(
+                        source.text(),
+                        file -> ((Scalar) paths.resolveFile(source.withText(file))).text());
+        return entity.with(CLASS_KEY, source.withText(absolute));
     }
 
     private static Yaml withLatency(Yaml given) {
-        if (given instanceof Mapping topology
-                && topology.get("network").orElse(new Mapping(given.place(), List.of()))
-                        instanceof Mapping network) {
-            return topology.completed("network", network)
-                    .with(
-                            "network",
-                            network.completed(
-                                    "latency", new Scalar(given.place(), LATENCY, Yaml.Type.TEXT)));
-        }
-        return given;
+        var latency = new Scalar(given.place(), LATENCY);
+        return given instanceof Mapping topology
+                ? topology.updateSection("network", it -> it.completed("latency", latency))
+                : given;
     }
 
     private static Yaml withOwnMessages(Yaml node, boolean isMessages) {
         return switch (node) {
-            case Mapping(var place, var entries) ->
-                    new Mapping(
-                            place,
-                            entries.stream()
-                                    .map(it ->
-                                            new Yaml.Entry(
-                                                    it.key(),
-                                                    withOwnMessages(
-                                                            it.value(),
-                                                            "messages".equals(it.name()))))
-                                    .toList());
-            case Sequence(var place, var items) ->
-                    new Sequence(
-                            place,
-                            items.stream().map(it -> withOwnMessages(it, isMessages)).toList());
+            case Mapping mapping ->
+                    mapping.mapValues(
+                            it -> withOwnMessages(it.value(), "messages".equals(it.name())));
+            case Sequence list -> list.mapItems(it -> withOwnMessages(it, isMessages));
             case Scalar(var place, var text, var type)
                     when isMessages && !(text + ".").startsWith("own.") ->
                     new Scalar(place, "own." + text, type);

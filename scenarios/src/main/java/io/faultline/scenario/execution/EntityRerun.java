@@ -94,15 +94,9 @@ abstract class EntityRerun implements EntityDetails {
     }
 
     private static Yaml withoutEmptyLists(Yaml node) {
-        return node instanceof Yaml.Mapping(var place, var entries)
-                ? new Yaml.Mapping(
-                        place,
-                        entries.stream()
-                                .filter(it ->
-                                        !(it.value() instanceof Yaml.Sequence(_, var items)
-                                                && items.isEmpty()))
-                                .map(it -> new Yaml.Entry(it.key(), withoutEmptyLists(it.value())))
-                                .toList())
+        return node instanceof Yaml.Mapping mapping
+                ? mapping.filter(it -> !it.value().asList().isEmpty())
+                        .mapValues(it -> withoutEmptyLists(it.value()))
                 : node;
     }
 

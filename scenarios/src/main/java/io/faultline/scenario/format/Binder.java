@@ -136,7 +136,7 @@ public final class Binder {
 
     /// A file of measurements is read now, so that the resolved scenario has its values.
     private Object argumentOf(Yaml node, String label) {
-        var nodes = node instanceof Sequence list ? list.items() : List.of(node);
+        var nodes = node.asList();
         var items = new ArrayList<Literal>();
         for (var item : nodes) {
             if (EmpiricalDistributionReader.refersToFile(item)) {
@@ -232,7 +232,7 @@ public final class Binder {
     private Object kind(Class<?> family, Yaml node, String path, String label) {
         return switch (node) {
             case Scalar alone -> {
-                var nothing = new Mapping(alone.place(), List.of());
+                var nothing = Mapping.empty(alone.place());
                 yield kind(family, alone, nothing, label, path);
             }
             case Mapping mapping when isOwn(family, mapping) -> own(family, node, path, label);
@@ -245,11 +245,7 @@ public final class Binder {
                                     .formatted(label, Names.listed(Names.kinds(family).keySet())));
                     yield FAILED;
                 }
-                var rest =
-                        mapping.entries().stream()
-                                .filter(entry -> !entry.name().equals("kind"))
-                                .toList();
-                yield kind(family, given.get(), new Mapping(node.place(), rest), "kind", path);
+                yield kind(family, given.get(), mapping.with("kind", null), "kind", path);
             }
             default -> wrong(node, label, "a mapping");
         };
@@ -287,11 +283,7 @@ public final class Binder {
         }
         try {
             var kind = Own.find(family, (String) name.get());
-            var rest =
-                    mapping.entries().stream()
-                            .filter(entry -> !entry.name().equals(Own.CLASS))
-                            .toList();
-            var parameters = new Mapping(mapping.place(), rest);
+            var parameters = mapping.with(Own.CLASS, null);
             return Optional.of(new OwnKind(kind, (String) name.get(), parameters));
         } catch (IllegalArgumentException e) {
             problems.add(given.get().place(), e.getMessage());
@@ -323,12 +315,7 @@ public final class Binder {
             return made(type, new Object[] {value}, node, label);
         }
         if (isShort(type, node)) {
-            var key =
-                    new Scalar(
-                            node.place(),
-                            type.getAnnotation(Shorthand.class).value(),
-                            Yaml.Type.TEXT);
-            var whole = new Mapping(node.place(), List.of(new Entry(key, node)));
+            var whole = Mapping.of(type.getAnnotation(Shorthand.class).value(), node);
             return components(type, components, whole, path, label, List.of());
         }
         if (!(node instanceof Mapping mapping)) {
@@ -363,8 +350,7 @@ public final class Binder {
         return type.isAnnotationPresent(Shorthand.class)
                 && Component.of(type).stream()
                         .filter(c -> c.name().equals(type.getAnnotation(Shorthand.class).value()))
-                        .map(c -> raw(c.type()) == Optional.class ? argument(c.type()) : c.type())
-                        .anyMatch(it -> Scalars.isScalar(raw(it)));
+                        .anyMatch(c -> Scalars.isScalar(c.presentType()));
     }
 
     private Object keyed(
@@ -413,10 +399,8 @@ public final class Binder {
                                 label,
                                 components));
             } else if (component.hasOthers()) {
-                var others =
-                        mapping.entries().stream().filter(e -> isOther(e, components)).toList();
-                values.add(
-                        map(component.type(), new Mapping(mapping.place(), others), path, label));
+                var others = mapping.filter(entry -> isOther(entry, components));
+                values.add(map(component.type(), others, path, label));
             } else {
                 values.add(component(component, mapping, path, label, components));
             }
@@ -599,7 +583,7 @@ public final class Binder {
         if (kind.isAnnotationPresent(Door.class)) {
             return ownKind(kind, entry.value(), entry.name())
                     .map(own -> {
-                        var name = new Scalar(entry.key().place(), own.name(), Yaml.Type.TEXT);
+                        var name = new Scalar(entry.key().place(), own.name());
                         return pattern(own.kind(), new Entry(name, own.parameters()), path);
                     })
                     .orElse(FAILED);

@@ -48,9 +48,7 @@ public final class LatencyMatrixReader {
 
     /// Whether a value names a file, as opposed to being an inline matrix.
     public static boolean refersToFile(Yaml node) {
-        return node instanceof Scalar
-                || node instanceof Mapping mapping
-                        && mapping.get("file").filter(Scalar.class::isInstance).isPresent();
+        return node instanceof Scalar || node.textAt("file").isPresent();
     }
 
     /// Reads the matrix from a file, or reports a problem and returns empty.
@@ -81,9 +79,11 @@ public final class LatencyMatrixReader {
     }
 
     private boolean isHeader(List<Scalar> cells) {
-        return cells.stream()
-                .skip(1)
-                .anyMatch(cell -> regionsByNormalisedName.containsKey(normaliseName(cell.text())));
+        return cells.stream().skip(1).anyMatch(this::isRegion);
+    }
+
+    private boolean isRegion(Scalar cell) {
+        return regionsByNormalisedName.containsKey(normaliseName(cell.text()));
     }
 
     private Mapping parseRows(Input input, Csv csv, MatrixFile file, Place named) {
@@ -91,7 +91,8 @@ public final class LatencyMatrixReader {
         var seen = new LinkedHashSet<String>();
         var rows = new ArrayList<Entry>();
         int names = rowNameColumn(csv);
-        var unit = resolveUnit(csv.header().get(names).text(), file);
+        var corner = TimeUnit.in(csv.header().get(names).text());
+        var unit = TimeUnit.agreed(corner, file.unit(), "the first cell says", "one of them");
         var numbers =
                 csv.rows().stream()
                         .flatMap(row -> row.stream().skip(names + 1L))
@@ -125,8 +126,7 @@ public final class LatencyMatrixReader {
                 if (to.isEmpty() || Tables.isMissing(cell.text())) {
                     continue;
                 }
-                if (TimeParser.extractNumber(cell.text()).isEmpty()
-                        && regionsByNormalisedName.containsKey(normaliseName(cell.text()))) {
+                if (TimeParser.extractNumber(cell.text()).isEmpty() && isRegion(cell)) {
                     throw new IllegalArgumentException(
                             "line %s names two regions, '%s' and '%s'; a matrix must have a row and a column"
                                             .formatted(
@@ -157,25 +157,11 @@ public final class LatencyMatrixReader {
     private int rowNameColumn(Csv csv) {
         for (int i = 0; i < csv.header().size(); i++) {
             int at = i;
-            if (csv.rows().stream()
-                    .anyMatch(row ->
-                            at < row.size()
-                                    && regionsByNormalisedName.containsKey(
-                                            normaliseName(row.get(at).text())))) {
+            if (csv.rows().stream().anyMatch(row -> at < row.size() && isRegion(row.get(at)))) {
                 return i;
             }
         }
         return 0;
-    }
-
-    private static Optional<TimeUnit> resolveUnit(String corner, MatrixFile file) {
-        var said = TimeUnit.in(corner);
-        if (said.isPresent() && file.unit().isPresent() && !said.equals(file.unit())) {
-            throw new IllegalArgumentException(
-                    "the first cell says %s, but the scenario says %s; remove one of them"
-                            .formatted(said.get().symbol(), file.unit().get().symbol()));
-        }
-        return file.unit().or(() -> said);
     }
 
     /// @param seen the regions that have a row
@@ -183,31 +169,29 @@ public final class LatencyMatrixReader {
     /// @param unmeasured the number of pairs with a round trip of 0
     private void reportCoverage(Input input, Set<String> seen, Set<String> others, int unmeasured) {
         if (!others.isEmpty()) {
-            dataFiles
-                    .noteListener()
-                    .accept(
-                            "%s: %s in the file %s not in this scenario"
-                                    .formatted(
-                                            input.name(),
-                                            Quantity.count(others.size(), "region"),
-                                            others.size() == 1 ? "is" : "are"));
+            note(
+                    input,
+                    "%s in the file %s not in this scenario"
+                            .formatted(
+                                    Quantity.count(others.size(), "region"),
+                                    others.size() == 1 ? "is" : "are"));
         }
         var missing = regions.stream().filter(place -> !seen.contains(place)).toList();
         if (!missing.isEmpty()) {
-            dataFiles
-                    .noteListener()
-                    .accept("%s: has no row for %s".formatted(input.name(), Names.listed(missing)));
+            note(input, "has no row for " + Names.listed(missing));
         }
         if (unmeasured > 0) {
-            dataFiles
-                    .noteListener()
-                    .accept(
-                            "%s: %s with a round trip of 0 %s as not measured"
-                                    .formatted(
-                                            input.name(),
-                                            Quantity.count(unmeasured, "pair"),
-                                            unmeasured == 1 ? "counts" : "count"));
+            note(
+                    input,
+                    "%s with a round trip of 0 %s as not measured"
+                            .formatted(
+                                    Quantity.count(unmeasured, "pair"),
+                                    unmeasured == 1 ? "counts" : "count"));
         }
+    }
+
+    private void note(Input input, String text) {
+        dataFiles.noteListener().accept(input.name() + ": " + text);
     }
 
     /// The region that a cell names, in the scenario's spelling. Ignores case, whitespace and
@@ -219,8 +203,7 @@ public final class LatencyMatrixReader {
         if (place == null && !name.text().isEmpty()) {
             others.add(name.text());
         }
-        return Optional.ofNullable(place)
-                .map(text -> new Scalar(name.place(), text, Yaml.Type.TEXT));
+        return Optional.ofNullable(place).map(text -> new Scalar(name.place(), text));
     }
 
     private static String normaliseName(String name) {
@@ -240,7 +223,7 @@ public final class LatencyMatrixReader {
         }
         try {
             var time = TimeParser.formatDuration(times.parseDuration(cell.text()));
-            return Optional.of(new Scalar(cell.place(), time, Yaml.Type.TEXT));
+            return Optional.of(new Scalar(cell.place(), time));
         } catch (IllegalArgumentException e) {
             problems.add(cell.place(), e.getMessage());
             return Optional.empty();

@@ -41,41 +41,25 @@ public final class Overrides {
     /// Removes a setting whose path consists of plain keys.
     public static Mapping remove(Mapping root, String path) {
         var keys = path.split("\\.", 2);
-        if (keys.length == 1) {
-            return root.with(path, null);
-        }
-        return root.get(keys[0]).orElse(null) instanceof Mapping below
-                ? root.with(keys[0], remove(below, keys[1]))
-                : root;
+        return keys.length == 1
+                ? root.with(path, null)
+                : root.updateMapping(keys[0], below -> remove(below, keys[1]));
     }
 
     /// Puts one value into a tree.
     ///
     /// @param value nothing is done if this is null
     /// @param place what to call the whole in complaints
-    /// @param parameters the key of the mapping that holds the parameters; a path that is the name
-    ///   of a parameter means that one
-    /// @param keys the keys of the top level
     /// @param formerKeys lets a path replace a setting that the tree has under its other key
     public static Mapping put(
             Mapping root,
             String path,
             Yaml value,
             Place place,
-            String parameters,
-            List<String> keys,
             FormerKeys formerKeys,
             Problems problems) {
-        var names = Parameters.names(root, parameters);
-        var whole = names.contains(path) ? parameters + "." + path : path;
-        if (!whole.contains(".") && !whole.contains("[") && !keys.contains(whole)) {
-            var known = new ArrayList<>(keys);
-            known.addAll(names);
-            problems.add(place, "unknown setting '%s'%s".formatted(path, Names.known(path, known)));
-            return root;
-        }
         var overrides = new Overrides(place, formerKeys::equivalentPaths, problems);
-        var steps = overrides.steps(whole);
+        var steps = overrides.steps(path);
         return steps.isEmpty() || value == null
                 ? root
                 : (Mapping) overrides.put(root, steps, value, "");
@@ -118,7 +102,7 @@ public final class Overrides {
                     putInto(list, index, steps, value, path);
             case Scalar scalar
                     when scalar.type() == Yaml.Type.NULL && steps.getFirst() instanceof Step.Key ->
-                    putInto(new Mapping(place, List.of()), steps, value, path);
+                    putInto(Mapping.empty(place), steps, value, path);
             // `detector: probe` is short for `detector: { kind: probe }`.
             case Scalar kind
                     when steps.getFirst() instanceof Step.Key
@@ -161,18 +145,8 @@ public final class Overrides {
         }
         var rest = steps.subList(taken, steps.size());
         var below = path.isEmpty() ? name : path + "." + name;
-        var entries = new ArrayList<Entry>();
-        for (var entry : mapping.entries()) {
-            entries.add(
-                    entry.name().equals(name)
-                            ? new Entry(entry.key(), put(entry.value(), rest, value, below))
-                            : entry);
-        }
-        if (mapping.get(name).isEmpty()) {
-            var empty = new Mapping(place, List.of());
-            entries.add(new Entry(key(name), put(empty, rest, value, below)));
-        }
-        return new Mapping(mapping.place(), entries);
+        return mapping.completed(name, Mapping.empty(place))
+                .update(name, it -> put(it, rest, value, below));
     }
 
     /// The key under which a mapping already has a setting, or else the given key.
@@ -205,7 +179,7 @@ public final class Overrides {
     }
 
     private Scalar key(String name) {
-        return new Scalar(place, name, Yaml.Type.TEXT);
+        return new Scalar(place, name);
     }
 
     /// The steps of a path; none if it is not well formed, which is said.

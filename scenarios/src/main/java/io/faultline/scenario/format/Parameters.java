@@ -3,7 +3,6 @@ package io.faultline.scenario.format;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
-import io.faultline.scenario.format.Yaml.Sequence;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,11 +30,9 @@ public final class Parameters {
         var parameters = new Parameters(problems);
         parameters.declare(root, key, taken);
         var filled =
-                root.entries().stream()
-                        .map(e -> e.name().equals(key) ? e : parameters.fill(e))
-                        .toList();
+                root.mapValues(e -> e.name().equals(key) ? e.value() : parameters.fill(e.value()));
         parameters.refuseUnused();
-        return new Mapping(root.place(), filled);
+        return filled;
     }
 
     /// The parameter that a value consists of, as in `$name` or `$(name)`.
@@ -64,18 +61,7 @@ public final class Parameters {
 
     /// As [#protect(Mapping)], for a part of a tree.
     public static Yaml protect(Yaml node) {
-        return switch (node) {
-            case Scalar(var place, var text, var type) ->
-                    new Scalar(place, text.replace("$", "$$"), type);
-            case Sequence(var place, var items) ->
-                    new Sequence(place, items.stream().map(Parameters::protect).toList());
-            case Mapping(var place, var entries) ->
-                    new Mapping(
-                            place,
-                            entries.stream()
-                                    .map(e -> new Entry(e.key(), protect(e.value())))
-                                    .toList());
-        };
+        return node.mapScalars(it -> it.withText(it.text().replace("$", "$$")));
     }
 
     private void declare(Mapping root, String key, List<String> taken) {
@@ -117,18 +103,8 @@ public final class Parameters {
         });
     }
 
-    private Entry fill(Entry entry) {
-        return new Entry(entry.key(), fill(entry.value()));
-    }
-
     private Yaml fill(Yaml node) {
-        return switch (node) {
-            case Scalar scalar -> scalar.text().contains("$") ? fill(scalar) : scalar;
-            case Sequence(var place, var items) ->
-                    new Sequence(place, items.stream().map(this::fill).toList());
-            case Mapping(var place, var entries) ->
-                    new Mapping(place, entries.stream().map(this::fill).toList());
-        };
+        return node.mapScalars(it -> it.text().contains("$") ? fill(it) : it);
     }
 
     private Scalar fill(Scalar scalar) {

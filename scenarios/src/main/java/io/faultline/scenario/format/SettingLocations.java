@@ -2,7 +2,6 @@ package io.faultline.scenario.format;
 
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
-import io.faultline.scenario.format.Yaml.Sequence;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -17,25 +16,8 @@ public final class SettingLocations {
     /// Indexes all nodes of a tree.
     public static SettingLocations of(Mapping root) {
         var places = new SettingLocations();
-        places.indexSubtree("", root);
+        root.walk("", places.nodesByPath::put);
         return places;
-    }
-
-    private void indexSubtree(String path, Yaml node) {
-        nodesByPath.put(path, node);
-        switch (node) {
-            case Mapping(_, var entries) ->
-                    entries.forEach(entry ->
-                            indexSubtree(
-                                    path.isEmpty() ? entry.name() : path + "." + entry.name(),
-                                    entry.value()));
-            case Sequence(_, var items) -> {
-                for (int i = 0; i < items.size(); i++) {
-                    indexSubtree(path + "[" + i + "]", items.get(i));
-                }
-            }
-            case Scalar _ -> {}
-        }
     }
 
     /// Where a setting is written; nothing if it is left to its default.

@@ -58,22 +58,22 @@ public final class Unbinder {
 
     private static Yaml value(Object value) {
         return switch (value) {
-            case String text -> new Scalar(NOWHERE, text, Yaml.Type.TEXT);
-            case RegexLiteral sought -> new Scalar(NOWHERE, sought.toString(), Yaml.Type.TEXT);
+            case String text -> new Scalar(NOWHERE, text);
+            case RegexLiteral sought -> new Scalar(NOWHERE, sought.toString());
             case Literal(var text) -> literal(text);
             case Argument(var items, var isList) -> value(isList ? items : items.getFirst());
             case Boolean truth -> new Scalar(NOWHERE, truth.toString(), Yaml.Type.BOOLEAN);
             case Integer number -> new Scalar(NOWHERE, number.toString(), Yaml.Type.INTEGER);
             case Long number -> new Scalar(NOWHERE, number.toString(), Yaml.Type.INTEGER);
             case Double number -> new Scalar(NOWHERE, Numbers.plain(number), Yaml.Type.DECIMAL);
-            case Enum<?> constant -> new Scalar(NOWHERE, Kind.name(constant), Yaml.Type.TEXT);
+            case Enum<?> constant -> new Scalar(NOWHERE, Kind.name(constant));
             case List<?> list -> new Sequence(NOWHERE, list.stream().map(Unbinder::value).toList());
             case Map<?, ?> map -> mapping(map);
             case Pattern<?> pattern -> new Mapping(NOWHERE, List.of(entry(pattern)));
             default -> {
                 var syntax = Syntaxes.of(value.getClass());
                 yield syntax != null
-                        ? new Scalar(NOWHERE, syntax.printed(value), Yaml.Type.TEXT)
+                        ? new Scalar(NOWHERE, syntax.printed(value))
                         : record((Record) value);
             }
         };
@@ -134,11 +134,7 @@ public final class Unbinder {
                 Component.of(type).stream()
                         .filter(component -> !component.hasOthers())
                         .collect(Collectors.toMap(Component::name, Component::byDefault));
-        var said =
-                whole.entries().stream()
-                        .filter(e ->
-                                !(e.value() instanceof Sequence(_, var items) && items.isEmpty()))
-                        .toList();
+        var said = whole.filter(e -> !e.value().asList().isEmpty()).entries();
         boolean isShort =
                 said.stream()
                         .allMatch(e ->
@@ -218,6 +214,6 @@ public final class Unbinder {
     }
 
     private static Entry entry(String key, Yaml value) {
-        return new Entry(new Scalar(NOWHERE, key, Yaml.Type.TEXT), value);
+        return new Entry(new Scalar(NOWHERE, key), value);
     }
 }

@@ -108,9 +108,7 @@ public final class ExistingScenario {
         var merged = parsed.tree();
         for (var entry : drafted.entries()) {
             if (DRAFTED_KEYS.contains(entry.name())) {
-                merged =
-                        merged.completed(entry.name(), entry.value())
-                                .with(entry.name(), entry.value());
+                merged = merged.put(entry.name(), entry.value());
             } else if (merged.get("faults").isEmpty()) {
                 merged = merged.completed(entry.name(), entry.value());
             }

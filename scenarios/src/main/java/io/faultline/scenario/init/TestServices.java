@@ -6,7 +6,6 @@ import io.faultline.scenario.format.Yaml;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Recognises the services of a Compose file that test the others, or send them load.
 final class TestServices {
@@ -56,12 +55,7 @@ final class TestServices {
 
     static List<String> profilesOf(ComposeService service) {
         return service.mergedYaml().get("profiles").orElse(null) instanceof Yaml.Sequence profiles
-                ? profiles.items().stream()
-                        .flatMap(it ->
-                                it instanceof Yaml.Scalar name
-                                        ? Stream.of(name.text())
-                                        : Stream.empty())
-                        .toList()
+                ? profiles.items().stream().flatMap(it -> it.textAt().stream()).toList()
                 : List.of();
     }
 }

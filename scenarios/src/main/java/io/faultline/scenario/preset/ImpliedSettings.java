@@ -4,7 +4,6 @@ import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 
-import java.util.List;
 import java.util.Optional;
 
 /// Adds the conditional settings of a preset to a scenario's protocol: the preset's `withClients`
@@ -29,8 +28,7 @@ final class ImpliedSettings {
 
     /// A scenario with its own `members`, or with another kind of leadership, is left unmodified.
     private static Mapping withMemberSettingsForClients(Mapping protocol, Mapping preset) {
-        var usual =
-                childMapping(preset, "protocol").flatMap(it -> kindOfSetting(it, LEADERSHIP_KEY));
+        var usual = preset.mappingAt("protocol").flatMap(it -> kindOfSetting(it, LEADERSHIP_KEY));
         return preset.get("withClients")
                 .filter(_ -> usual.equals(kindOfSetting(protocol, LEADERSHIP_KEY)))
                 .map(members -> protocol.completed("members", members))
@@ -40,34 +38,23 @@ final class ImpliedSettings {
     /// Defaults the cooldown to zero: none of the real systems delays a failover because an earlier
     /// one succeeded.
     private static Mapping withZeroCooldownDefault(Mapping protocol, Mapping preset) {
-        return childMapping(protocol, RECOVERY_KEY)
-                .filter(recovery ->
-                        kindOfSetting(recovery, STRATEGY_KEY).equals(Optional.of("failover")))
-                .map(recovery -> {
-                    var none = new Scalar(preset.place(), "0s", Yaml.Type.TEXT);
-                    var strategy = expandShorthand(recovery.get(STRATEGY_KEY).orElseThrow());
-                    return protocol.with(
-                            RECOVERY_KEY,
-                            recovery.with(STRATEGY_KEY, strategy.completed("cooldown", none)));
-                })
-                .orElse(protocol);
+        var none = new Scalar(preset.place(), "0s");
+        return protocol.updateMapping(
+                RECOVERY_KEY,
+                recovery ->
+                        kindOfSetting(recovery, STRATEGY_KEY).equals(Optional.of("failover"))
+                                ? recovery.update(
+                                        STRATEGY_KEY,
+                                        it -> expandShorthand(it).completed("cooldown", none))
+                                : recovery);
     }
 
     /// `failover` is short for `{ kind: failover }`.
     private static Mapping expandShorthand(Yaml part) {
-        return part instanceof Mapping mapping
-                ? mapping
-                : new Mapping(part.place(), List.of()).completed(KIND_KEY, part);
+        return part instanceof Mapping mapping ? mapping : Mapping.of(KIND_KEY, part);
     }
 
     private static Optional<String> kindOfSetting(Mapping parent, String key) {
-        return parent.get(key)
-                .flatMap(part -> expandShorthand(part).get(KIND_KEY))
-                .filter(Scalar.class::isInstance)
-                .map(kind -> ((Scalar) kind).text());
-    }
-
-    private static Optional<Mapping> childMapping(Mapping parent, String key) {
-        return parent.get(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
+        return parent.get(key).flatMap(part -> expandShorthand(part).textAt(KIND_KEY));
     }
 }

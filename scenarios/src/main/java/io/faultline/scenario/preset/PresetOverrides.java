@@ -48,14 +48,11 @@ public record PresetOverrides(
                         place, "unknown setting '%s'%s".formatted(name, Names.known(name, known)));
             } else {
                 changed =
-                        Overrides.put(
+                        put(
                                 path.isPresent() ? expandPresetShorthand(changed) : changed,
                                 path.orElse(name),
                                 Overrides.value(set.getValue(), place, problems),
                                 place,
-                                parametersKey,
-                                topLevelKeys,
-                                formerKeys,
                                 problems);
             }
         }
@@ -63,6 +60,19 @@ public record PresetOverrides(
                         .anyMatch(it -> isRemoval(it.getKey().strip(), it.getValue()))
                 ? removeNewlyUnusedParameters(root, changed)
                 : changed;
+    }
+
+    /// As [Overrides#put], for a path that may also be the name of a parameter.
+    public Mapping put(Mapping root, String path, Yaml value, Place place, Problems problems) {
+        var names = Parameters.names(root, parametersKey);
+        var whole = names.contains(path) ? parametersKey + "." + path : path;
+        if (!whole.contains(".") && !whole.contains("[") && !topLevelKeys.contains(whole)) {
+            var known = new ArrayList<>(topLevelKeys);
+            known.addAll(names);
+            problems.add(place, "unknown setting '%s'%s".formatted(path, Names.known(path, known)));
+            return root;
+        }
+        return Overrides.put(root, whole, value, place, formerKeys, problems);
     }
 
     private boolean isRemoval(String name, String value) {
@@ -125,33 +135,29 @@ public record PresetOverrides(
 
     private Optional<String> presetName(Mapping root) {
         return presetNode(root)
-                .flatMap(it -> it instanceof Mapping ? child(it, "kind") : Optional.of(it))
+                .flatMap(it -> it instanceof Mapping ? it.find("kind") : Optional.of(it))
                 .map(kind ->
                         Parameters.reference(kind)
-                                .flatMap(name ->
-                                        root.get(parametersKey).flatMap(p -> child(p, name)))
+                                .flatMap(name -> root.find(parametersKey, name))
                                 .orElse(kind))
-                .map(kind -> kind instanceof Scalar scalar ? scalar.text() : "")
+                .flatMap(Yaml::textAt)
                 .filter(Presets.names()::contains);
     }
 
     /// Expands `preset: etcd` to `preset: { kind: etcd }`.
     private static Mapping expandPresetShorthand(Mapping root) {
-        return presetNode(root).orElseThrow() instanceof Scalar kind
-                        && root.get("protocol").orElseThrow() instanceof Mapping protocol
-                ? root.with(
-                        "protocol",
-                        protocol.with(
+        return root.updateMapping(
+                "protocol",
+                it ->
+                        it.update(
                                 Presets.PRESET_KEY,
-                                new Mapping(kind.place(), List.of()).completed("kind", kind)))
-                : root;
+                                preset ->
+                                        preset instanceof Scalar
+                                                ? Mapping.of("kind", preset)
+                                                : preset));
     }
 
     private static Optional<Yaml> presetNode(Mapping root) {
-        return root.get("protocol").flatMap(protocol -> child(protocol, Presets.PRESET_KEY));
-    }
-
-    private static Optional<Yaml> child(Yaml node, String key) {
-        return node instanceof Mapping mapping ? mapping.get(key) : Optional.empty();
+        return root.find("protocol", Presets.PRESET_KEY);
     }
 }

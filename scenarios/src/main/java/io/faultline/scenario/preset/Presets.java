@@ -3,13 +3,11 @@ package io.faultline.scenario.preset;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Names;
-import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
-import io.faultline.scenario.format.Yaml.Sequence;
 import io.faultline.scenario.format.YamlReader;
 import io.faultline.scenario.format.YamlWriter;
 
@@ -45,7 +43,7 @@ public final class Presets {
 
     /// The names of all presets, sorted.
     public static List<String> names() {
-        return allPresetsYaml().entries().stream().map(Entry::name).sorted().toList();
+        return File.ALL.entries().stream().map(Entry::name).sorted().toList();
     }
 
     /// Looks up a preset by name.
@@ -71,10 +69,6 @@ public final class Presets {
         return new Binder(problems)
                 .bind(type, written, name)
                 .orElseThrow(() -> new IllegalStateException(problems.sorted().toString()));
-    }
-
-    private static Mapping allPresetsYaml() {
-        return File.ALL;
     }
 
     static Mapping readResource(String resource) {
@@ -172,9 +166,7 @@ public final class Presets {
     /// @param folder the directory against which a configuration `file` is resolved
     public static Map<String, ParameterValue> givenParameters(
             Mapping scenario, Optional<Path> folder) {
-        return scenario.get(PROTOCOL_KEY)
-                .filter(Mapping.class::isInstance)
-                .flatMap(protocol -> ((Mapping) protocol).get(PRESET_KEY))
+        return scenario.find(PROTOCOL_KEY, PRESET_KEY)
                 .flatMap(preset ->
                         ChosenPreset.read(preset, new DataFiles(folder, new Problems(), _ -> {})))
                 .map(ChosenPreset::parameters)
@@ -184,19 +176,14 @@ public final class Presets {
     /// The formulas of a preset, keyed by their paths under `protocol`, in file order.
     public static SequencedMap<String, Formula> formulasByPath(String name) {
         var formulas = new LinkedHashMap<String, Formula>();
-        collectFormulas("", rawPreset(name).get(PROTOCOL_KEY).orElseThrow(), formulas);
+        var protocol = rawPreset(name).get(PROTOCOL_KEY).orElseThrow();
+        protocol.walk(
+                "",
+                (path, node) ->
+                        node.textAt()
+                                .filter(Formula::isFormula)
+                                .ifPresent(text -> formulas.put(path, new Formula(text))));
         return formulas;
-    }
-
-    private static void collectFormulas(String path, Yaml node, Map<String, Formula> formulas) {
-        switch (node) {
-            case Scalar(_, var text, _) when Formula.isFormula(text) ->
-                    formulas.put(path.substring(1), new Formula(text));
-            case Mapping(_, var entries) ->
-                    entries.forEach(
-                            e -> collectFormulas(path + "." + e.name(), e.value(), formulas));
-            default -> {}
-        }
     }
 
     /// A preset with its formulas evaluated for the given parameters and the defaults of the
@@ -204,7 +191,7 @@ public final class Presets {
     private static Mapping evaluateFormulas(String name, Map<String, ParameterValue> given) {
         var preset = rawPreset(name);
         var parameters = parametersWithDefaults(name, given);
-        return (Mapping) evaluateFormulas(preset, parameters);
+        return (Mapping) preset.mapScalars(it -> evaluateFormula(it, parameters));
     }
 
     /// All parameters of a preset: those that are given, and the defaults of the others.
@@ -222,12 +209,16 @@ public final class Presets {
         return values;
     }
 
-    private static Scalar typedScalar(Place place, String text) {
+    private static Scalar evaluateFormula(Scalar value, Map<String, ParameterValue> parameters) {
+        if (!Formula.isFormula(value.text())) {
+            return value;
+        }
+        var text = new Formula(value.text()).evaluateToText(parameters);
         var type =
                 text.matches("[0-9]+")
                         ? Yaml.Type.INTEGER
                         : text.matches("[0-9.]+") ? Yaml.Type.DECIMAL : Yaml.Type.TEXT;
-        return new Scalar(place, text, type);
+        return new Scalar(value.place(), text, type);
     }
 
     /// The default values of a preset's parameters.
@@ -247,53 +238,24 @@ public final class Presets {
     }
 
     private static Mapping rawPreset(String name) {
-        return (Mapping) allPresetsYaml().get(name).orElseThrow();
-    }
-
-    private static Yaml evaluateFormulas(Yaml node, Map<String, ParameterValue> parameters) {
-        return switch (node) {
-            case Scalar(var place, var text, _) ->
-                    Formula.isFormula(text)
-                            ? typedScalar(place, new Formula(text).evaluateToText(parameters))
-                            : node;
-            case Sequence(var place, var items) ->
-                    new Sequence(
-                            place,
-                            items.stream()
-                                    .map(item -> evaluateFormulas(item, parameters))
-                                    .toList());
-            case Mapping(var place, var entries) ->
-                    new Mapping(
-                            place,
-                            entries.stream()
-                                    .map(e ->
-                                            new Entry(
-                                                    e.key(),
-                                                    evaluateFormulas(e.value(), parameters)))
-                                    .toList());
-        };
+        return (Mapping) File.ALL.get(name).orElseThrow();
     }
 
     /// Deep-merges a preset into the scenario's settings, which take precedence. A mapping whose
     /// `kind` or `class` differs from the preset's inherits nothing.
     private static Yaml mergeOverPreset(Yaml own, Yaml preset) {
-        if (!(own instanceof Mapping(var place, var said))
-                || !(preset instanceof Mapping other)
-                || !isSameKind((Mapping) own, other)) {
+        if (!(own instanceof Mapping said
+                && preset instanceof Mapping other
+                && isSameKind(said, other))) {
             return own;
         }
-        var entries = new ArrayList<Entry>();
-        for (var entry : said) {
-            var beside = other.get(entry.name());
-            entries.add(
-                    beside.isEmpty()
-                            ? entry
-                            : new Entry(entry.key(), mergeOverPreset(entry.value(), beside.get())));
+        var merged = said;
+        for (var entry : other.entries()) {
+            merged = merged.update(entry.name(), it -> mergeOverPreset(it, entry.value()));
         }
-        other.entries().stream()
-                .filter(entry -> ((Mapping) own).get(entry.name()).isEmpty())
-                .forEach(entries::add);
-        return new Mapping(place, entries);
+        var entries = new ArrayList<>(merged.entries());
+        entries.addAll(other.filter(entry -> said.get(entry.name()).isEmpty()).entries());
+        return new Mapping(own.place(), entries);
     }
 
     private static boolean isSameKind(Mapping own, Mapping preset) {

@@ -4,7 +4,6 @@ import io.faultline.model.runtime.launch.JvmOptions;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
-import io.faultline.scenario.format.Yaml.Sequence;
 
 import java.io.File;
 import java.util.List;
@@ -25,31 +24,24 @@ public record AgentPaths(UnaryOperator<String> pathRewriter) {
 
     /// The settings of a program, or the shared ones, with the new paths.
     public Mapping in(Mapping settings) {
-        var changed =
-                settings.get(JVM_OPTIONS_KEY)
-                        .map(it -> settings.with(JVM_OPTIONS_KEY, rewriteList(it)))
-                        .orElse(settings);
-        if (!(settings.get(ENVIRONMENT_KEY).orElse(null) instanceof Mapping environment)) {
-            return changed;
-        }
+        return settings.update(JVM_OPTIONS_KEY, this::rewriteList)
+                .updateMapping(ENVIRONMENT_KEY, this::rewriteVariables);
+    }
+
+    private Mapping rewriteVariables(Mapping environment) {
         var variables = environment;
         for (var name : ProgramLaunch.OPTION_VARIABLES) {
-            if (environment.get(name).orElse(null)
-                    instanceof Scalar(var place, var text, var type)) {
-                variables = variables.with(name, new Scalar(place, rewriteVariable(text), type));
+            if (environment.get(name).orElse(null) instanceof Scalar value) {
+                variables = variables.with(name, value.withText(rewriteVariable(value.text())));
             }
         }
-        return changed.with(ENVIRONMENT_KEY, variables);
+        return variables;
     }
 
     private Yaml rewriteList(Yaml options) {
-        return switch (options) {
-            case Sequence(var place, var items) ->
-                    new Sequence(place, items.stream().map(this::rewriteList).toList());
-            case Scalar(var place, var text, var type) ->
-                    new Scalar(place, rewriteOption(text), type);
-            default -> options;
-        };
+        return options instanceof Scalar option
+                ? option.withText(rewriteOption(option.text()))
+                : options.mapItems(this::rewriteList);
     }
 
     String rewriteVariable(String text) {

@@ -9,7 +9,6 @@ import io.faultline.scenario.service.NativeServer;
 import io.faultline.scenario.service.ServiceKind;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -35,7 +34,7 @@ final class ClusterRoles {
             }
         }
         if (rules.isEmpty()
-                || !(scenario.get(ROLES_KEY).orElse(new Mapping(programs.place(), List.of()))
+                || !(scenario.get(ROLES_KEY).orElse(Mapping.empty(programs.place()))
                         instanceof Mapping given)) {
             return scenario;
         }
@@ -43,7 +42,7 @@ final class ClusterRoles {
         for (var rule : rules.entrySet()) {
             roles = roles.completed(rule.getKey(), Unbinder.any(rule.getValue()));
         }
-        return scenario.completed(ROLES_KEY, roles).with(ROLES_KEY, roles);
+        return scenario.put(ROLES_KEY, roles);
     }
 
     private static boolean isCluster(Mapping program, ServiceKind service) {

@@ -4,10 +4,8 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
-import io.faultline.scenario.format.Yaml.Sequence;
 import io.faultline.toolchain.image.ImageStore;
 
-import java.util.List;
 import java.util.function.BiFunction;
 
 /// Rewrites the real paths in the settings of a container: its archive, its lock file and the
@@ -22,22 +20,12 @@ public record ImagePaths(BiFunction<String, Place, String> pathRewriter) {
 
     /// @param settings of a program or version
     public Mapping in(Mapping settings) {
-        var changed =
-                settings.get(IMAGE_KEY)
-                        .map(it -> settings.with(IMAGE_KEY, rewriteImage(it)))
-                        .orElse(settings);
-        return settings.get(VOLUMES_KEY).orElse(null) instanceof Sequence(var place, var items)
-                ? changed.with(
-                        VOLUMES_KEY,
-                        new Sequence(place, items.stream().map(this::rewriteVolume).toList()))
-                : changed;
+        return settings.update(IMAGE_KEY, this::rewriteImage)
+                .update(VOLUMES_KEY, it -> it.mapItems(this::rewriteVolume));
     }
 
     private Yaml rewriteImage(Yaml given) {
-        var image =
-                given instanceof Scalar name
-                        ? new Mapping(name.place(), List.of()).completed(NAME_KEY, name)
-                        : given;
+        var image = given instanceof Scalar name ? Mapping.of(NAME_KEY, name) : given;
         if (!(image instanceof Mapping full)
                 || !(full.get(NAME_KEY).orElse(null) instanceof Scalar(var place, var name, _))) {
             return given;
@@ -45,21 +33,13 @@ public record ImagePaths(BiFunction<String, Place, String> pathRewriter) {
         if (ImageStore.isPath(name)) {
             var path = pathRewriter.apply(name, place);
             return full.with(
-                    NAME_KEY,
-                    new Scalar(
-                            place, ImageStore.isPath(path) ? path : "./" + path, Yaml.Type.TEXT));
+                    NAME_KEY, new Scalar(place, ImageStore.isPath(path) ? path : "./" + path));
         }
-        var locked =
-                full.completed(
-                        LOCK_KEY,
-                        new Scalar(place, ImageSettings.DEFAULT_LOCK_FILE, Yaml.Type.TEXT));
+        var locked = full.completed(LOCK_KEY, new Scalar(place, ImageSettings.DEFAULT_LOCK_FILE));
         return locked.get(LOCK_KEY).orElseThrow() instanceof Scalar lock
                 ? locked.with(
                         LOCK_KEY,
-                        new Scalar(
-                                lock.place(),
-                                pathRewriter.apply(lock.text(), lock.place()),
-                                Yaml.Type.TEXT))
+                        new Scalar(lock.place(), pathRewriter.apply(lock.text(), lock.place())))
                 : full;
     }
 

@@ -9,7 +9,6 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
-import io.faultline.scenario.format.Yaml.Sequence;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,7 +45,7 @@ public final class JvmOptionSettings {
     }
 
     private void checkOptionList(Yaml list) {
-        var items = list instanceof Sequence sequence ? sequence.items() : List.of(list);
+        var items = list.asList();
         var words = new ArrayList<String>();
         for (int i = 0; i < items.size(); i++) {
             if (items.get(i) instanceof Scalar(var place, var text, var type)

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
@@ -46,8 +45,7 @@ public record ProgramPaths(DataFiles inputs) {
         if (!(scenario.get(PROGRAMS_KEY).orElse(null) instanceof Mapping programs)) {
             return scenario;
         }
-        var found =
-                mapValue(withAbsoluteAgentPaths(programs), CLASS_PATH_KEY, this::resolveClassPath);
+        var found = withAbsoluteAgentPaths(programs).update(CLASS_PATH_KEY, this::resolveClassPath);
         inputs.directory()
                 .map(InputCopies::describeMissing)
                 .orElse(List.of())
@@ -58,33 +56,24 @@ public record ProgramPaths(DataFiles inputs) {
         for (var entry : programs.entries()) {
             if (entry.value() instanceof Mapping program) {
                 options.checkOptions(program);
+                var located =
+                        withAbsoluteCodePaths(
+                                withAbsoluteDirectory(withAbsoluteAgentPaths(program)));
                 var own =
-                        mapValue(
-                                withDefaultMain(
-                                        withAbsoluteCodePaths(
-                                                withAbsoluteDirectory(
-                                                        withAbsoluteAgentPaths(program))),
-                                        found.get(CLASS_PATH_KEY)),
-                                "versions",
-                                this::resolveVersions);
-                found =
-                        found.with(
-                                entry.name(),
-                                mapValue(
-                                        mapValue(
-                                                mapValue(own, "server", this::resolveServer),
-                                                FILES_KEY,
-                                                this::resolveFiles),
-                                        MAIN_KEY,
-                                        this::main));
+                        withDefaultMain(located, found.get(CLASS_PATH_KEY))
+                                .updateMapping(
+                                        "versions", it -> it.mapMappings(this::resolveVersion))
+                                .updateMapping("server", this::resolveServer)
+                                .update(FILES_KEY, this::resolveFiles)
+                                .update(MAIN_KEY, this::main);
+                found = found.with(entry.name(), own);
                 names.addAll(hostNames(entry.key(), program, ProgramSettings.MAX_REPLICAS));
             }
         }
         options.reportIgnored();
         return ClusterRoles.addDefaultRoles(scenario, programs)
                 .with(PROGRAMS_KEY, found)
-                .completed(TOPOLOGY_KEY, new Mapping(programs.place(), List.of()))
-                .with(
+                .put(
                         TOPOLOGY_KEY,
                         topologyWithDefaults(scenario, new Sequence(programs.place(), names)));
     }
@@ -93,14 +82,12 @@ public record ProgramPaths(DataFiles inputs) {
     public static Mapping withDefaultDirectory(Mapping program) {
         return program.get("command")
                 .filter(_ -> program.get("like").isEmpty() && program.get("image").isEmpty())
-                .map(it ->
-                        program.completed(
-                                DIRECTORY_KEY, new Scalar(it.place(), ".", Yaml.Type.TEXT)))
+                .map(it -> program.completed(DIRECTORY_KEY, new Scalar(it.place(), ".")))
                 .orElse(program);
     }
 
     private Mapping withAbsoluteDirectory(Mapping program) {
-        return mapValue(withDefaultDirectory(program), DIRECTORY_KEY, this::resolveDirectory);
+        return withDefaultDirectory(program).update(DIRECTORY_KEY, this::resolveDirectory);
     }
 
     private Mapping withAbsoluteAgentPaths(Mapping settings) {
@@ -115,44 +102,27 @@ public record ProgramPaths(DataFiles inputs) {
                 new ImagePaths((path, place) ->
                         ClassPath.toAbsolute(Path.of(path), resolveDirectory(place)).toString())
                         .in(program);
-        return mapValue(
-                mapValue(container, CLASS_PATH_KEY, this::resolveClassPath),
-                PROJECT_KEY,
-                this::resolveProject);
+        return container
+                .update(CLASS_PATH_KEY, this::resolveClassPath)
+                .update(PROJECT_KEY, this::resolveProject);
     }
 
     private Yaml resolveProject(Yaml given) {
         if (given instanceof Mapping build) {
-            return mapValue(build, DIRECTORY_KEY, this::resolveProject);
+            return build.update(DIRECTORY_KEY, this::resolveProject);
         }
         if (!(given instanceof Scalar(var place, var text, var type))
                 || type == Yaml.Type.REFUSED
                 || type == Yaml.Type.NULL) {
             return given;
         }
-        return resolveDirectory(new Scalar(place, text, Yaml.Type.TEXT), true);
+        return resolveDirectory(new Scalar(place, text), true);
     }
 
-    private Yaml resolveVersions(Yaml given) {
-        if (!(given instanceof Mapping versions)) {
-            return given;
-        }
-        var filled = versions;
-        for (var entry : versions.entries()) {
-            if (entry.value() instanceof Mapping version) {
-                filled =
-                        filled.with(
-                                entry.name(),
-                                mapValue(
-                                        mapValue(
-                                                withAbsoluteCodePaths(version),
-                                                DIRECTORY_KEY,
-                                                this::resolveDirectory),
-                                        MAIN_KEY,
-                                        this::main));
-            }
-        }
-        return filled;
+    private Mapping resolveVersion(Mapping version) {
+        return withAbsoluteCodePaths(version)
+                .update(DIRECTORY_KEY, this::resolveDirectory)
+                .update(MAIN_KEY, this::main);
     }
 
     /// The hosts of a program. The binder reports an invalid number of replicas.
@@ -174,8 +144,7 @@ public record ProgramPaths(DataFiles inputs) {
 
     /// The topology defaults to one node for each program host, and no shards.
     public static Yaml topologyWithDefaults(Mapping scenario, Sequence names) {
-        var given =
-                scenario.get(TOPOLOGY_KEY).orElseGet(() -> new Mapping(names.place(), List.of()));
+        var given = scenario.get(TOPOLOGY_KEY).orElseGet(() -> Mapping.empty(names.place()));
         var none = new Scalar(names.place(), "0", Yaml.Type.INTEGER);
         return given instanceof Mapping topology
                 ? topology.completed("partitions", none).completed("names", names)
@@ -205,10 +174,8 @@ public record ProgramPaths(DataFiles inputs) {
                 : given;
     }
 
-    private Yaml resolveServer(Yaml given) {
-        return given instanceof Mapping server
-                ? mapValue(mapValue(server, "path", this::resolveFile), "init", this::resolveFile)
-                : given;
+    private Mapping resolveServer(Mapping server) {
+        return server.update("path", this::resolveFile).update("init", this::resolveFile);
     }
 
     /// Makes the path of a file absolute, and reports it if it is missing.
@@ -228,12 +195,6 @@ public record ProgramPaths(DataFiles inputs) {
         var hint = ClassPath.missingPathHint(path);
         var remedy = hint.isEmpty() ? ClassPath.movedFileHint(text, resolveDirectory(place)) : hint;
         inputs.problems().add(place, "no such %s: %s%s".formatted(what, path, remedy));
-    }
-
-    private static Mapping mapValue(Mapping mapping, String key, UnaryOperator<Yaml> change) {
-        return mapping.get(key)
-                .map(value -> mapping.with(key, change.apply(value)))
-                .orElse(mapping);
     }
 
     private Yaml resolveClassPath(Yaml given) {
@@ -283,7 +244,7 @@ public record ProgramPaths(DataFiles inputs) {
 
     private Yaml resolveFiles(Yaml given) {
         return given instanceof Mapping files
-                ? mapValue(files, "folder", this::resolveDirectory)
+                ? files.update("folder", this::resolveDirectory)
                 : resolveDirectory(given);
     }
 

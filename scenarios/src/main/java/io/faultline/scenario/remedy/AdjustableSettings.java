@@ -264,10 +264,7 @@ final class AdjustableSettings {
     }
 
     private Optional<Yaml.Mapping> writtenMapping(String path) {
-        return SettingLocations.of(parsed.tree()).nodeAt(path).orElse(null)
-                        instanceof Yaml.Mapping written
-                ? Optional.of(written)
-                : Optional.empty();
+        return SettingLocations.of(parsed.tree()).nodeAt(path).flatMap(Yaml::mappingAt);
     }
 
     /// This safeguard is the absence of a key, so the whole mapping is replaced.

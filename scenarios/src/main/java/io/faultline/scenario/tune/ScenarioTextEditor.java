@@ -9,7 +9,6 @@ import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
-import io.faultline.scenario.format.Yaml.Sequence;
 import io.faultline.scenario.format.YamlReader;
 import io.faultline.scenario.preset.PresetOverrides;
 
@@ -41,7 +40,13 @@ public final class ScenarioTextEditor {
                 instanceof Mapping tree)) {
             return Optional.empty();
         }
-        collectScalars(tree, "", places);
+        tree.walk(
+                "",
+                (path, node) -> {
+                    if (node instanceof Scalar scalar) {
+                        places.put(ScenarioParser.FORMER_KEYS.currentPath(path), scalar);
+                    }
+                });
         var found = new ArrayList<Map.Entry<Scalar, String>>();
         var added = new ArrayList<String>();
         for (var value : values.entrySet()) {
@@ -84,14 +89,8 @@ public final class ScenarioTextEditor {
     private static Optional<Map.Entry<Scalar, String>> entryInsertionEdit(
             Mapping tree, String path, String value) {
         var keys = List.of(path.split("\\."));
-        var parent = Optional.of(tree);
-        for (var key : keys.subList(0, keys.size() - 1)) {
-            parent =
-                    parent.flatMap(it -> it.get(key))
-                            .filter(Mapping.class::isInstance)
-                            .map(Mapping.class::cast);
-        }
-        return parent.flatMap(it -> it.entries().stream().findFirst())
+        return tree.mappingAt(keys.subList(0, keys.size() - 1).toArray(String[]::new))
+                .flatMap(it -> it.entries().stream().findFirst())
                 .map(Yaml.Entry::key)
                 .map(first -> {
                     var before = first.place().source().substring(0, first.place().column() - 1);
@@ -113,23 +112,6 @@ public final class ScenarioTextEditor {
         var line = "\n" + " ".repeat(Math.max(0, kind.place().source().indexOf("kind")));
         return Stream.of(flow, line + String.join(line, added))
                 .map(entries -> Map.entry(kind, kind.text() + entries));
-    }
-
-    private static void collectScalars(Yaml node, String path, Map<String, Scalar> places) {
-        switch (node) {
-            case Scalar scalar -> places.put(ScenarioParser.FORMER_KEYS.currentPath(path), scalar);
-            case Mapping(_, var entries) ->
-                    entries.forEach(entry ->
-                            collectScalars(
-                                    entry.value(),
-                                    path.isEmpty() ? entry.name() : path + "." + entry.name(),
-                                    places));
-            case Sequence(_, var items) -> {
-                for (int i = 0; i < items.size(); i++) {
-                    collectScalars(items.get(i), path + "[" + i + "]", places);
-                }
-            }
-        }
     }
 
     /// Applies the replacements from right to left, so that the remaining columns stay valid.

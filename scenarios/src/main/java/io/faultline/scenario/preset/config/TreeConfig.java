@@ -7,7 +7,6 @@ import io.faultline.scenario.format.Yaml.Sequence;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Flattens a parsed YAML or JSON document into configuration entries with dotted keys. Also
 /// extracts settings from the command lines, environments and name/value lists that Kubernetes
@@ -62,25 +61,18 @@ final class TreeConfig {
     /// An item with a `name` and a `value` is one setting. An item with a `key`, such as a
     /// Kubernetes toleration, gets that key appended to its path.
     private void addItem(String path, String scope, Yaml item) {
-        var name = scalarText(item, "name");
-        var value = item instanceof Mapping mapping ? mapping.get("value") : Optional.<Yaml>empty();
+        var name = item.textAt("name");
+        var value = item.find("value");
         if (name.isPresent() && value.isPresent()) {
             addNode(ConfigEntry.joinPath(path, name.get()), scope, value.get());
         } else {
             addNode(
-                    scalarText(item, "key")
+                    item.textAt("key")
                             .or(() -> name)
                             .map(key -> ConfigEntry.joinPath(path, key))
                             .orElse(path),
                     scope,
                     item);
         }
-    }
-
-    private static Optional<String> scalarText(Yaml item, String key) {
-        return item instanceof Mapping mapping
-                        && mapping.get(key).orElse(null) instanceof Scalar scalar
-                ? Optional.of(scalar.text())
-                : Optional.empty();
     }
 }
