@@ -90,6 +90,13 @@ final class Axes {
         return axis;
     }
 
+    /// An axis from left to right, or from bottom to top, with texts at given places.
+    static NumberAxis ascending(double from, double to, List<Label> labels) {
+        var axis = labelled(from, to, labels, Ink.MUTED);
+        axis.setInverted(false);
+        return axis;
+    }
+
     /// A logarithmic axis with texts at given places.
     static LogAxis logarithmic(double from, double to, List<Label> labels) {
         var axis = new LabelledLogAxis(labels);
@@ -112,16 +119,29 @@ final class Axes {
     /// A plot without decoration but thin vertical lines at the labels of its domain axis.
     static XYPlot plot(ValueAxis domain, ValueAxis range) {
         var plot = new XYPlot(null, domain, range, new XYLineAndShapeRenderer());
-        plot.setBackgroundPaint(null);
-        plot.setOutlineVisible(false);
-        plot.setInsets(RectangleInsets.ZERO_INSETS);
-        plot.setAxisOffset(RectangleInsets.ZERO_INSETS);
+        undecorate(plot, 0, 0);
         plot.setRangeGridlinesVisible(false);
         plot.setDomainGridlinePaint(Ink.GRID.paint());
         plot.setDomainGridlineStroke(new BasicStroke(1));
         plot.setRangeGridlinePaint(Ink.GRID.paint());
         plot.setRangeGridlineStroke(new BasicStroke(1));
         return plot;
+    }
+
+    /// A [#plot] with lines at the labels of both axes, and with margins in pixels.
+    static XYPlot grid(ValueAxis domain, ValueAxis range, double top, double right) {
+        var plot = plot(domain, range);
+        plot.setRangeGridlinesVisible(true);
+        plot.setInsets(new RectangleInsets(top, 0, 0, right));
+        return plot;
+    }
+
+    /// Removes the background and the outline of a plot, and sets its margins in pixels.
+    static void undecorate(XYPlot plot, double top, double right) {
+        plot.setBackgroundPaint(null);
+        plot.setOutlineVisible(false);
+        plot.setInsets(new RectangleInsets(top, 0, 0, right));
+        plot.setAxisOffset(RectangleInsets.ZERO_INSETS);
     }
 
     private static Anchor anchor(RectangleEdge edge) {

@@ -3,7 +3,6 @@ package io.faultline.report.chart;
 import io.faultline.report.chart.Axes.Label;
 
 import org.jfree.chart.renderer.xy.XYStepRenderer;
-import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
 
@@ -48,43 +47,31 @@ public record CdfChart(String title, Sample solidLineSample, Sample dashedLineSa
         var data = new XYSeriesCollection();
         data.addSeries(cdfSeries(solidLineSample.name, solidLineSample.durationsNanos, from, to));
         data.addSeries(cdfSeries(dashedLineSample.name, dashedLineSample.durationsNanos, from, to));
-        var domain =
-                Axes.labelled(
-                        from, to, Axes.steps(from, to, AXIS_LABELS, ValueUnit.TIME), Ink.MUTED);
-        domain.setInverted(false);
+        var domain = Axes.ascending(from, to, Axes.steps(from, to, AXIS_LABELS, ValueUnit.TIME));
         var range =
-                Axes.labelled(
+                Axes.ascending(
                         0,
                         1,
                         List.of(
                                 new Label(0, "0 %"),
                                 new Label(0.5, "50 %"),
                                 new Label(0.9, "90 %"),
-                                new Label(1, "100 %")),
-                        Ink.MUTED);
-        range.setInverted(false);
-        var plot = Axes.plot(domain, range);
-        plot.setRangeGridlinesVisible(true);
+                                new Label(1, "100 %")));
+        var plot = Axes.grid(domain, range, 10, 24);
         plot.setDataset(data);
         var renderer = new XYStepRenderer();
         renderer.setSeriesPaint(0, Ink.CURVE_2.paint());
         renderer.setSeriesStroke(0, new BasicStroke(2.5f));
         renderer.setSeriesPaint(1, Ink.CURVE_4.paint());
-        renderer.setSeriesStroke(
-                1,
-                new BasicStroke(
-                        2, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, DASH_PATTERN, 0));
+        renderer.setSeriesStroke(1, Mark.stroke(2, 7, 4));
         plot.setRenderer(renderer);
         double low = from + (to - from) * 0.72;
         plot.addAnnotation(
                 Mark.text(low, 0.28, solidLineSample.name + ": solid line", Ink.CURVE_2, 0));
         plot.addAnnotation(
                 Mark.text(low, 0.16, dashedLineSample.name + ": dashed line", Ink.CURVE_4, 0));
-        plot.setInsets(new RectangleInsets(10, 0, 0, 24));
         return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
     }
-
-    private static final float[] DASH_PATTERN = {7, 4};
 
     private static XYSeries cdfSeries(String name, double[] times, double from, double to) {
         var series = new XYSeries(name);

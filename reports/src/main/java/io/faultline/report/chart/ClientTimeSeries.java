@@ -81,13 +81,7 @@ record ClientTimeSeries(
         if (end.nanos() >= LONG_RUN_SECONDS * NANOS_PER_SECOND) {
             least = Math.max(NANOS_PER_SECOND, least);
         }
-        for (long unit = NANOS_PER_MILLI; ; unit *= 10) {
-            for (int times : new int[] {1, 2, 5}) {
-                if (unit * times >= least) {
-                    return unit * times;
-                }
-            }
-        }
+        return Math.round(Axes.unit(least));
     }
 
     private static Duration latency(Observation done) {

@@ -2,7 +2,6 @@ package io.faultline.report.chart;
 
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.renderer.xy.XYStepRenderer;
-import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
 
@@ -37,9 +36,7 @@ public record CoverageCurve(SortedMap<Long, Long> featuresByRunCount, long total
         var renderer = new XYStepRenderer();
         renderer.setSeriesStroke(0, new BasicStroke(2));
         renderer.setSeriesPaint(0, ParetoChart.Role.FRONT.ink().paint());
-        var plot = Axes.plot(createAxis(totalRuns), createAxis(most));
-        plot.setRangeGridlinesVisible(true);
-        plot.setInsets(new RectangleInsets(8, 0, 0, 8));
+        var plot = Axes.grid(createAxis(totalRuns), createAxis(most), 8, 8);
         plot.setDataset(new XYSeriesCollection(line));
         plot.setRenderer(renderer);
         return FigureGraphics.svg("Features covered, by number of runs", plot, WIDTH, HEIGHT);
@@ -47,9 +44,6 @@ public record CoverageCurve(SortedMap<Long, Long> featuresByRunCount, long total
 
     private static ValueAxis createAxis(double most) {
         double top = Math.max(GRID_LINES, most) * MARGIN;
-        var axis =
-                Axes.labelled(0, top, Axes.steps(0, top, GRID_LINES, ValueUnit.NUMBER), Ink.MUTED);
-        axis.setInverted(false);
-        return axis;
+        return Axes.ascending(0, top, Axes.steps(0, top, GRID_LINES, ValueUnit.NUMBER));
     }
 }

@@ -9,7 +9,6 @@ import io.faultline.report.text.Quantity;
 
 import org.jfree.chart.plot.CombinedDomainXYPlot;
 import org.jfree.chart.plot.XYPlot;
-import org.jfree.chart.ui.RectangleInsets;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -80,10 +79,7 @@ public record FailureOverview() implements Figure {
                 addClients();
             }
             all.setGap(GAP);
-            all.setInsets(new RectangleInsets(GAP / 2.0, 0, 0, MARGIN));
-            all.setAxisOffset(RectangleInsets.ZERO_INSETS);
-            all.setOutlineVisible(false);
-            all.setBackgroundPaint(null);
+            Axes.undecorate(all, GAP / 2.0, MARGIN);
             var text = String.join(" ", caption);
             var svg = FigureGraphics.svg(text, all, WIDTH, height);
             return new Drawing(text, svg, legend, overview.csv());
@@ -278,8 +274,7 @@ public record FailureOverview() implements Figure {
         }
 
         private static XYPlot plot(double from, double to, List<Label> labels) {
-            var axis = Axes.labelled(from, to, labels, Ink.MUTED);
-            axis.setInverted(false);
+            var axis = Axes.ascending(from, to, labels);
             axis.setTickMarksVisible(true);
             axis.setTickMarkPaint(Ink.MUTED.paint());
             return Axes.plot(null, axis);

@@ -15,7 +15,6 @@ import io.faultline.report.text.Quantity;
 import org.jfree.chart.axis.AxisLocation;
 import org.jfree.chart.plot.CombinedDomainXYPlot;
 import org.jfree.chart.plot.XYPlot;
-import org.jfree.chart.ui.RectangleInsets;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -138,14 +137,11 @@ public record HealthMap() implements Figure {
         var time = Axes.time(0, end, 10);
         var all = new CombinedDomainXYPlot(time);
         all.setGap(GAP);
-        all.setInsets(new RectangleInsets(4, 0, 0, MARGIN));
-        all.setAxisOffset(RectangleInsets.ZERO_INSETS);
-        all.setOutlineVisible(false);
+        Axes.undecorate(all, 4, MARGIN);
         int aboveHeight = (1 + reigns.rowLabels().size() + lanes.size()) * LANE;
         int rows = (int) Math.round(below.getRangeAxis().getRange().getLength() * height);
         all.add(above, aboveHeight);
         all.add(below, rows);
-        all.setBackgroundPaint(null);
         return FigureGraphics.svg(title(), all, WIDTH, aboveHeight + GAP + rows + AXIS);
     }
 

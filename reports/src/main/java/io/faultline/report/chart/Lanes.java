@@ -3,6 +3,7 @@ package io.faultline.report.chart;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /// Bars in as few lanes as will do, those of a name together, with their labels where there is room
 /// for them.
@@ -74,35 +75,15 @@ record Lanes(List<List<Placed>> lanes) {
 
         /// Every bar with its label, in a lane in which there is room for both.
         private List<List<Placed>> pack(List<Bar> bars) {
-            var lanes = new ArrayList<List<Placed>>();
-            var ends = new ArrayList<Double>();
-            for (var bar : bars) {
-                var side = side(bar);
-                double from = bar.from() - (side == Side.BEFORE ? room(bar) : 0);
-                int lane = firstFree(ends, from);
-                if (lane == ends.size()) {
-                    ends.add(0.0);
-                    lanes.add(new ArrayList<>());
-                }
-                ends.set(lane, bar.to() + (side == Side.AFTER ? room(bar) : APART * pixel));
-                lanes.get(lane).add(new Placed(bar, side));
-            }
-            return lanes;
+            return distribute(
+                    bars.stream().map(bar -> new Placed(bar, side(bar))).toList(),
+                    it -> it.bar.from() - (it.side == Side.BEFORE ? room(it.bar) : 0),
+                    it -> it.bar.to() + (it.side == Side.AFTER ? room(it.bar) : APART * pixel));
         }
 
         /// Labels only where the next bar leaves room for them.
         private List<List<Placed>> squeeze(List<Bar> bars) {
-            var lanes = new ArrayList<List<Bar>>();
-            var ends = new ArrayList<Double>();
-            for (var bar : bars) {
-                int lane = firstFree(ends, bar.from());
-                if (lane == ends.size()) {
-                    ends.add(0.0);
-                    lanes.add(new ArrayList<>());
-                }
-                ends.set(lane, bar.to() + APART * pixel);
-                lanes.get(lane).add(bar);
-            }
+            var lanes = distribute(bars, Bar::from, bar -> bar.to() + APART * pixel);
             return lanes.stream().map(this::labelled).toList();
         }
 
@@ -122,12 +103,22 @@ record Lanes(List<List<Placed>> lanes) {
             return fitsAfter && !(prefersInside(bar) && fitsInto(bar)) ? Side.AFTER : Side.INSIDE;
         }
 
-        private static int firstFree(List<Double> ends, double from) {
-            int lane = 0;
-            while (lane < ends.size() && ends.get(lane) > from) {
-                lane++;
+        /// Puts each item into the first lane that is free where the item begins.
+        private static <T> List<List<T>> distribute(
+                List<T> items, ToDoubleFunction<T> from, ToDoubleFunction<T> to) {
+            var lanes = new ArrayList<List<T>>();
+            for (var item : items) {
+                int lane = 0;
+                while (lane < lanes.size()
+                        && to.applyAsDouble(lanes.get(lane).getLast()) > from.applyAsDouble(item)) {
+                    lane++;
+                }
+                if (lane == lanes.size()) {
+                    lanes.add(new ArrayList<>());
+                }
+                lanes.get(lane).add(item);
             }
-            return lane;
+            return lanes;
         }
 
         private Side side(Bar bar) {

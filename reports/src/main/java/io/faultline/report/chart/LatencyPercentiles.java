@@ -7,7 +7,6 @@ import io.faultline.report.metric.Samples;
 import io.faultline.report.text.Quantity;
 
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
-import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
 
@@ -150,15 +149,13 @@ public record LatencyPercentiles() implements Figure {
             labels.add(new Label(zero, "0s"));
         }
         var range = Axes.logarithmic(zero / 1.3, most * 1.3, labels);
-        var plot = Axes.plot(domain, range);
-        plot.setRangeGridlinesVisible(true);
+        var plot = Axes.grid(domain, range, 8, 24);
         if (zero < least) {
             double gap = Math.sqrt(zero * least);
             plot.addAnnotation(Mark.line(1 / 1.15, gap, lastTail * 1.15, gap, Ink.MUTED, 1, 6, 4));
         }
         plot.setDataset(data);
         plot.setRenderer(renderer(data));
-        plot.setInsets(new RectangleInsets(8, 0, 0, 24));
         return FigureGraphics.svg(title(), plot, WIDTH, HEIGHT);
     }
 
@@ -206,7 +203,7 @@ public record LatencyPercentiles() implements Figure {
             renderer.setSeriesPaint(series, ink(series).paint());
             renderer.setSeriesShape(series, marker(series));
             renderer.setSeriesShapesFilled(series, series < 4);
-            renderer.setSeriesStroke(series, stroke(series));
+            renderer.setSeriesStroke(series, Mark.stroke(2, dash(series)));
         }
         renderer.setDrawSeriesLineAsPath(true);
         renderer.setDefaultOutlineStroke(new BasicStroke(1.5f));
@@ -220,13 +217,6 @@ public record LatencyPercentiles() implements Figure {
     /// Where colours come round again, dashes are other ones.
     private static float[] dash(int series) {
         return DASHES[(series + series / DASHES.length) % DASHES.length];
-    }
-
-    private static BasicStroke stroke(int series) {
-        var dash = dash(series);
-        return dash.length == 0
-                ? new BasicStroke(2)
-                : new BasicStroke(2, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, dash, 0);
     }
 
     private static Shape marker(int series) {

@@ -5,7 +5,6 @@ import io.faultline.report.chart.Figure.Drawing;
 import io.faultline.report.chart.Figure.Legend;
 
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
-import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
 
@@ -84,13 +83,10 @@ public record Likelihood(String title, List<Point> points) {
                         new Label(0.5, "50 %"),
                         new Label(0.75, "75 %"),
                         new Label(1, "100 %"));
-        var range = Axes.labelled(-MARGIN, 1 + MARGIN, shares, Ink.MUTED);
-        range.setInverted(false);
-        var plot = Axes.plot(domain, range);
-        plot.setRangeGridlinesVisible(true);
+        var range = Axes.ascending(-MARGIN, 1 + MARGIN, shares);
+        var plot = Axes.grid(domain, range, 8, 24);
         plot.setDataset(data);
         plot.setRenderer(renderer());
-        plot.setInsets(new RectangleInsets(8, 0, 0, 24));
         return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
     }
 
@@ -108,15 +104,7 @@ public record Likelihood(String title, List<Point> points) {
         renderer.setSeriesShape(0, new Ellipse2D.Double(-3, -3, 6, 6));
         for (int bound = 1; bound <= 2; bound++) {
             renderer.setSeriesPaint(bound, Ink.MUTED.paint());
-            renderer.setSeriesStroke(
-                    bound,
-                    new BasicStroke(
-                            1,
-                            BasicStroke.CAP_BUTT,
-                            BasicStroke.JOIN_ROUND,
-                            10,
-                            new float[] {3, 3},
-                            0));
+            renderer.setSeriesStroke(bound, Mark.stroke(1, 3, 3));
         }
         renderer.setDrawSeriesLineAsPath(true);
         return renderer;

@@ -5,7 +5,6 @@ import io.faultline.report.chart.Figure.Legend;
 
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
-import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
 
@@ -130,13 +129,9 @@ public record ParetoChart(Side xAxis, Side yAxis, List<Point> points, OptionalDo
             renderer.setSeriesLinesVisible(role.ordinal(), role == Role.FRONT);
             renderer.setSeriesStroke(role.ordinal(), new BasicStroke(1.5f));
         }
-        var domain = Axes.labelled(width[0], width[1], axisLabels(width, xAxis.unit()), Ink.MUTED);
-        domain.setInverted(false);
-        var range =
-                Axes.labelled(height[0], height[1], axisLabels(height, yAxis.unit()), Ink.MUTED);
-        range.setInverted(false);
-        var plot = Axes.plot(domain, range);
-        plot.setRangeGridlinesVisible(true);
+        var domain = Axes.ascending(width[0], width[1], axisLabels(width, xAxis.unit()));
+        var range = Axes.ascending(height[0], height[1], axisLabels(height, yAxis.unit()));
+        var plot = Axes.grid(domain, range, 8, 24);
         xAxisGoal.ifPresent(at -> {
             double top = height[1] - (height[1] - height[0]) * MARGIN / 2;
             plot.addAnnotation(Mark.line(at, height[0], at, height[1], Ink.TEXT, 1.5f, 6, 4));
@@ -145,7 +140,6 @@ public record ParetoChart(Side xAxis, Side yAxis, List<Point> points, OptionalDo
         labelPoints(plot, width, height);
         plot.setDataset(data);
         plot.setRenderer(renderer);
-        plot.setInsets(new RectangleInsets(8, 0, 0, 24));
         return FigureGraphics.svg(yAxis.name() + " against " + xAxis.name(), plot, WIDTH, HEIGHT);
     }
 

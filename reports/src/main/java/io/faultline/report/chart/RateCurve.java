@@ -5,7 +5,6 @@ import io.faultline.report.chart.ParetoChart.Role;
 import io.faultline.report.text.Quantity;
 
 import org.jfree.chart.plot.XYPlot;
-import org.jfree.chart.ui.RectangleInsets;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -44,19 +43,14 @@ public record RateCurve(
         double top = extent.getMax() + pad;
         double right = points.size() - 1 + 2 * MARGIN;
         var domain =
-                Axes.labelled(
+                Axes.ascending(
                         -MARGIN,
                         right,
                         IntStream.range(0, points.size())
                                 .mapToObj(it -> new Label(it, points.get(it).label))
-                                .toList(),
-                        Ink.MUTED);
-        domain.setInverted(false);
-        var range = Axes.labelled(bottom, top, decades(bottom, top), Ink.MUTED);
-        range.setInverted(false);
-        var plot = Axes.plot(domain, range);
-        plot.setRangeGridlinesVisible(true);
-        plot.setInsets(new RectangleInsets(8, 0, 0, 8));
+                                .toList());
+        var range = Axes.ascending(bottom, top, decades(bottom, top));
+        var plot = Axes.grid(domain, range, 8, 8);
         double above = (top - bottom) / 28;
         endOfData.ifPresent(it -> addLevel(plot, right, it, above, "end of the data", Ink.MUTED));
         budget.ifPresent(it -> addLevel(plot, right, it, -above, "budget", Ink.BAD));

@@ -10,7 +10,6 @@ import io.faultline.report.text.Quantity;
 
 import org.jfree.chart.plot.CombinedRangeXYPlot;
 import org.jfree.chart.plot.XYPlot;
-import org.jfree.chart.ui.RectangleInsets;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -96,10 +95,7 @@ public record RecoveryGantt() implements Figure {
         }
         var all = new CombinedRangeXYPlot(Axes.labelled(0, rows.size(), labels, Ink.TEXT));
         all.setGap(18);
-        all.setInsets(new RectangleInsets(4, 0, 0, 24));
-        all.setAxisOffset(RectangleInsets.ZERO_INSETS);
-        all.setOutlineVisible(false);
-        all.setBackgroundPaint(null);
+        Axes.undecorate(all, 4, 24);
         double total = panels.stream().mapToDouble(Panel::length).sum();
         for (var panel : panels) {
             double share = Math.max(LEAST_SHARE, panel.length() / total);
@@ -114,7 +110,7 @@ public record RecoveryGantt() implements Figure {
     /// @param zero what is 0 on its axis, in seconds
     private record Row(String name, double zero, List<Recoveries.Episode> episodes) {
         double at(SimTime time) {
-            return seconds(time) - zero;
+            return HealthMap.seconds(time) - zero;
         }
     }
 
@@ -138,7 +134,7 @@ public record RecoveryGantt() implements Figure {
                 .map(episode ->
                         new Row(
                                 episode.partition() + " at " + episode.failed(),
-                                seconds(episode.failed()),
+                                HealthMap.seconds(episode.failed()),
                                 List.of(episode)))
                 .toList();
     }
@@ -293,9 +289,5 @@ public record RecoveryGantt() implements Figure {
             case DETECTING, REDISTRIBUTING, REBALANCING, VALIDATING ->
                     Kind.name(activity).toLowerCase(Locale.ROOT);
         };
-    }
-
-    private static double seconds(SimTime time) {
-        return time.nanos() / NANOS;
     }
 }

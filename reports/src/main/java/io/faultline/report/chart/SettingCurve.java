@@ -3,7 +3,6 @@ package io.faultline.report.chart;
 import io.faultline.report.chart.Axes.Label;
 
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
-import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
 
@@ -38,16 +37,10 @@ public record SettingCurve(
         double high = points.stream().mapToDouble(Point::value).max().orElse(0);
         high = Math.max(high, metricGoal.orElse(0));
         high = high > 0 ? high : 1;
-        var domain =
-                Axes.labelled(-last * MARGIN / 2, last * (1 + 2 * MARGIN), labels(), Ink.MUTED);
-        domain.setInverted(false);
+        var domain = Axes.ascending(-last * MARGIN / 2, last * (1 + 2 * MARGIN), labels());
         double top = high * (1 + 2 * MARGIN);
-        var range =
-                Axes.labelled(-high * MARGIN, top, Axes.steps(0, top, GRID_LINES, unit), Ink.MUTED);
-        range.setInverted(false);
-        var plot = Axes.plot(domain, range);
-        plot.setRangeGridlinesVisible(true);
-        plot.setInsets(new RectangleInsets(8, 0, 0, 8));
+        var range = Axes.ascending(-high * MARGIN, top, Axes.steps(0, top, GRID_LINES, unit));
+        var plot = Axes.grid(domain, range, 8, 8);
         double above = high * MARGIN;
         metricGoal.ifPresent(at -> {
             double left = domain.getLowerBound();

@@ -5,8 +5,6 @@ import io.faultline.report.html.Html;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.text.Quantity;
 
-import org.jfree.chart.ui.RectangleInsets;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.SequencedMap;
@@ -56,18 +54,13 @@ public record SilenceHistogram(Samples silences, SequencedMap<String, Long> time
         double end = 1.14 * longest;
         double top = StrictMath.log10(Collections.max(counts.values())) + 0.5;
 
-        var domain =
-                Axes.labelled(0, end, Axes.steps(0, end, TIME_LABELS, ValueUnit.TIME), Ink.MUTED);
-        domain.setInverted(false);
+        var domain = Axes.ascending(0, end, Axes.steps(0, end, TIME_LABELS, ValueUnit.TIME));
         var decades = new ArrayList<Label>();
         for (int decade = 0; decade <= top; decade++) {
             decades.add(new Label(decade, Quantity.count(Math.round(StrictMath.pow(10, decade)))));
         }
-        var range = Axes.labelled(FLOOR, top, decades, Ink.MUTED);
-        range.setInverted(false);
-        var plot = Axes.plot(domain, range);
-        plot.setRangeGridlinesVisible(true);
-        plot.setInsets(new RectangleInsets(8, 0, 0, 16));
+        var range = Axes.ascending(FLOOR, top, decades);
+        var plot = Axes.grid(domain, range, 8, 16);
 
         counts.forEach((bin, count) ->
                 plot.addAnnotation(

@@ -3,7 +3,6 @@ package io.faultline.report.chart;
 import io.faultline.report.chart.Axes.Label;
 
 import org.jfree.chart.renderer.xy.XYErrorRenderer;
-import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.data.xy.XYIntervalSeries;
 import org.jfree.data.xy.XYIntervalSeriesCollection;
 
@@ -47,26 +46,21 @@ public record SweepChart(String title, ValueUnit unit, List<Point> points) {
         var data = new XYIntervalSeriesCollection();
         data.addSeries(series);
         double last = Math.max(1, points.size() - 1);
-        var domain = Axes.labelled(-last * MARGIN, last * (1 + MARGIN), axisLabels(), Ink.MUTED);
-        domain.setInverted(false);
+        var domain = Axes.ascending(-last * MARGIN, last * (1 + MARGIN), axisLabels());
         double low = points.stream().mapToDouble(Point::errorBarLow).min().orElse(0);
         double high = points.stream().mapToDouble(Point::errorBarHigh).max().orElse(1);
         // Start the axis at 0, unless all points would then crowd at the top.
         double from = low > 0 && low < high / 2 ? 0 : low;
         double margin = high > from ? (high - from) * MARGIN : 1;
         var range =
-                Axes.labelled(
+                Axes.ascending(
                         from - margin,
                         high + margin,
-                        Axes.steps(from, high + margin, GRID_LINES, unit),
-                        Ink.MUTED);
-        range.setInverted(false);
-        var plot = Axes.plot(domain, range);
-        plot.setRangeGridlinesVisible(true);
+                        Axes.steps(from, high + margin, GRID_LINES, unit));
+        var plot = Axes.grid(domain, range, 6, 14);
         plot.setDomainGridlinesVisible(false);
         plot.setDataset(data);
         plot.setRenderer(errorBarRenderer());
-        plot.setInsets(new RectangleInsets(6, 0, 0, 14));
         return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
     }
 

@@ -43,25 +43,19 @@ record ViewRow(List<Span> views) {
 
     static ViewRow of(Trace trace, SimTime end) {
         var spans = new ArrayList<Span>();
-        var last = new ArrayList<Span>();
         var course = new Course(trace);
         course.on(ViewInstalled.class)
                 .then((at, installed) -> {
-                    if (last.isEmpty() || installed.view() > last.getFirst().first.view()) {
-                        closeOpenSpans(last, spans, at.time());
-                        last.add(new Span(installed, at.time(), end));
+                    if (spans.isEmpty() || installed.view() > spans.getLast().first.view()) {
+                        if (!spans.isEmpty()) {
+                            var previous = spans.removeLast();
+                            spans.add(new Span(previous.first, previous.from, at.time()));
+                        }
+                        spans.add(new Span(installed, at.time(), end));
                     }
                 });
         course.read();
-        closeOpenSpans(last, spans, end);
         return new ViewRow(spans);
-    }
-
-    private static void closeOpenSpans(List<Span> last, List<Span> spans, SimTime end) {
-        for (var span : last) {
-            spans.add(new Span(span.first, span.from, end));
-        }
-        last.clear();
     }
 
     boolean isEmpty() {
