@@ -97,15 +97,11 @@ public record DetectorTable() implements Report {
 
     private static long messageCount(Trace trace) {
         return trace.all(MessageDelivered.class)
-                        .filter(it -> isDetectorMessage(it.message()))
+                        .filter(it -> DETECTOR_MESSAGE_KINDS.contains(it.message()))
                         .count()
                 + trace.all(MessageDropped.class)
-                        .filter(it -> isDetectorMessage(it.message()))
+                        .filter(it -> DETECTOR_MESSAGE_KINDS.contains(it.message()))
                         .count();
-    }
-
-    private static boolean isDetectorMessage(MessageKind kind) {
-        return DETECTOR_MESSAGE_KINDS.contains(kind);
     }
 
     private static String formatRow(

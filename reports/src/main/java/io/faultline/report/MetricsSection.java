@@ -103,10 +103,7 @@ final class MetricsSection {
         html.appendCell(() -> writeWithDefinition(name, ""));
         html.numberCell("n", Quantity.count(samples.count()));
         for (var statistic : STATISTIC_NAMES) {
-            var value = samples.value(Statistic.parse(statistic));
-            html.numberCell(
-                    statistic,
-                    value.isPresent() ? Quantity.time(Math.round(value.getAsDouble())) : "–");
+            html.numberCell(statistic, TextSummary.time(samples, Statistic.parse(statistic)));
         }
     }
 

@@ -344,7 +344,7 @@ public record TextSummary(boolean colour) {
                 time(samples, Statistic.Plain.MAX));
     }
 
-    private static String time(Samples samples, Statistic statistic) {
+    static String time(Samples samples, Statistic statistic) {
         var value = samples.value(statistic);
         return value.isPresent() ? Quantity.time(Math.round(value.getAsDouble())) : "–";
     }

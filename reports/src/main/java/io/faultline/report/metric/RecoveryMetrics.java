@@ -1,5 +1,7 @@
 package io.faultline.report.metric;
 
+import static io.faultline.report.metric.EventMetricBuilder.selectAll;
+
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.observation.Observed.AttemptFinished;
@@ -87,16 +89,11 @@ final class RecoveryMetrics {
     }
 
     static Supplier<Ratio> successRate(Sieve sieve) {
-        var finished = new long[1];
-        var succeeded = new long[1];
-        var course = sieve.course();
-        course.on(AttemptFinished.class)
-                .then((entry, attempt) -> {
-                    if (sieve.takes(entry, attempt.partition())) {
-                        finished[0]++;
-                        succeeded[0] += attempt.succeeded() ? 1 : 0;
-                    }
-                });
-        return () -> new Ratio(succeeded[0], finished[0]);
+        var finished = selectAll(AttemptFinished.class, AttemptFinished::partition).in(sieve);
+        var succeeded =
+                selectAll(AttemptFinished.class, AttemptFinished::partition)
+                        .where(AttemptFinished::succeeded)
+                        .in(sieve);
+        return () -> new Ratio(succeeded.get().count(), finished.get().count());
     }
 }

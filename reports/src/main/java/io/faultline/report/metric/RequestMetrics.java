@@ -1,5 +1,7 @@
 package io.faultline.report.metric;
 
+import static io.faultline.report.metric.EventMetricBuilder.selectAll;
+
 import io.faultline.model.UnansweredRequests;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.OpenRequest;
@@ -129,31 +131,16 @@ final class RequestMetrics {
 
     /// Measures the fraction of responses that arrived after the client had stopped waiting.
     static Supplier<Ratio> lateResponseFraction(Sieve sieve) {
-        var wasted = new long[1];
-        var answers = new long[1];
-        var course = sieve.course();
-        course.on(AnswerUnwanted.class)
-                .then((entry, late) -> {
-                    if (sieve.takes(entry, late.partition())) {
-                        wasted[0]++;
-                        answers[0]++;
-                    }
-                });
-        course.on(RequestAnswered.class)
-                .then((entry, answer) ->
-                        answers[0] += sieve.takes(entry, answer.partition()) ? 1 : 0);
-        return () -> new Ratio(wasted[0], answers[0]);
+        var late = selectAll(AnswerUnwanted.class, AnswerUnwanted::partition).in(sieve);
+        var inTime = selectAll(RequestAnswered.class, RequestAnswered::partition).in(sieve);
+        return () -> new Ratio(late.get().count(), late.get().count() + inTime.get().count());
     }
 
     /// Counts operations that shards rejected or shed.
     static Supplier<Tally> rejectedOperations(Sieve sieve) {
-        var count = new long[1];
-        var course = sieve.course();
-        course.on(OperationRejected.class)
-                .then((entry, it) -> count[0] += sieve.takes(entry, it.partition()) ? 1 : 0);
-        course.on(RequestShed.class)
-                .then((entry, it) -> count[0] += sieve.takes(entry, it.partition()) ? 1 : 0);
-        return () -> new Tally(count[0]);
+        var rejected = selectAll(OperationRejected.class, OperationRejected::partition).in(sieve);
+        var shed = selectAll(RequestShed.class, RequestShed::partition).in(sieve);
+        return () -> new Tally(rejected.get().count() + shed.get().count());
     }
 
     /// Identifies the circuit breaker that the clients on one node keep for one shard.
