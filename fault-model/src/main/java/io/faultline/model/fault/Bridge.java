@@ -61,11 +61,7 @@ public record Bridge(
     public List<PartitionId> targets(World world, Effect effect) {
         var bridges = effect.choose("bridge", bridge, world);
         var named = half.isEmpty() ? world.nodes() : effect.choose("half", half, world);
-        return named.stream()
-                .filter(node -> !bridges.contains(node))
-                .flatMap(node -> node.partitions().stream())
-                .sorted()
-                .toList();
+        return Node.partitionsOn(named.stream().filter(node -> !bridges.contains(node)));
     }
 
     @Override

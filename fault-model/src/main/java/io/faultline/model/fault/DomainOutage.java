@@ -37,10 +37,7 @@ public non-sealed interface DomainOutage extends Fault {
 
     @Override
     default List<PartitionId> targets(World world, Effect effect) {
-        return affectedNodes(world).stream()
-                .flatMap(node -> node.partitions().stream())
-                .sorted()
-                .toList();
+        return Node.partitionsOn(affectedNodes(world).stream());
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.faultline.model.Setting;
 import io.faultline.model.Table;
 import io.faultline.model.Turn;
 import io.faultline.model.World;
+import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.PartitionId;
 
 import java.util.ArrayList;
@@ -61,12 +62,7 @@ public record FailureTrace(
 
     @Override
     public List<PartitionId> targets(World world, Effect effect) {
-        return lasting()
-                .map(Outage::node)
-                .distinct()
-                .flatMap(node -> world.node(node).partitions().stream())
-                .sorted()
-                .toList();
+        return Node.partitionsOn(lasting().map(Outage::node).distinct().map(world::node));
     }
 
     Stream<Outage> lasting() {

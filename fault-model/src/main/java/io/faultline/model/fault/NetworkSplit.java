@@ -3,6 +3,7 @@ package io.faultline.model.fault;
 import io.faultline.model.Definition;
 import io.faultline.model.Setting;
 import io.faultline.model.World;
+import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.network.MessageType;
@@ -59,11 +60,7 @@ public record NetworkSplit(
 
     @Override
     public List<PartitionId> targets(World world, Effect effect) {
-        return groups.stream()
-                .flatMap(List::stream)
-                .flatMap(id -> world.node(id).partitions().stream())
-                .sorted()
-                .toList();
+        return Node.partitionsOn(groups.stream().flatMap(List::stream).map(world::node));
     }
 
     /// Leaves out the settings that have their defaults.
