@@ -36,6 +36,16 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
         }
     }
 
+    /// A change that a system call made, at a known time.
+    public sealed interface TimedChange extends Change {
+        SimTime time();
+
+        @Override
+        default Optional<SimTime> madeAt() {
+            return Optional.of(time());
+        }
+    }
+
     /// Consecutive bytes of a file.
     public record ByteRange(long offset, long length) {
 
@@ -71,7 +81,7 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
             Filler filler,
             boolean syncFailed,
             String data)
-            implements Change {
+            implements TimedChange {
 
         private static final int MAX_SHOWN_RANGES = 3;
 
@@ -82,11 +92,6 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
         /// Whether some of its bytes are not lost.
         public boolean isTorn() {
             return lost.getFirst().length() < length;
-        }
-
-        @Override
-        public Optional<SimTime> madeAt() {
-            return Optional.of(time);
         }
 
         @Override
@@ -118,12 +123,8 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
     }
 
     /// A change of a file's length, such as a truncation.
-    public record LostResize(String file, SimTime time, long before, long after) implements Change {
-
-        @Override
-        public Optional<SimTime> madeAt() {
-            return Optional.of(time);
-        }
+    public record LostResize(String file, SimTime time, long before, long after)
+            implements TimedChange {
 
         @Override
         public String toString() {
@@ -147,12 +148,7 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
     }
 
     /// A new file, directory or link, which is gone.
-    public record LostCreation(String file, SimTime time) implements Change {
-
-        @Override
-        public Optional<SimTime> madeAt() {
-            return Optional.of(time);
-        }
+    public record LostCreation(String file, SimTime time) implements TimedChange {
 
         @Override
         public String toString() {
@@ -161,12 +157,7 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
     }
 
     /// The removal of a file that was deleted or replaced by another.
-    public record LostDeletion(String file, SimTime time) implements Change {
-
-        @Override
-        public Optional<SimTime> madeAt() {
-            return Optional.of(time);
-        }
+    public record LostDeletion(String file, SimTime time) implements TimedChange {
 
         @Override
         public String toString() {
@@ -175,12 +166,7 @@ public record DiskLoss(String host, int crash, SimTime time, List<Change> change
     }
 
     /// A file that has its former name again.
-    public record LostRename(String file, SimTime time, String from) implements Change {
-
-        @Override
-        public Optional<SimTime> madeAt() {
-            return Optional.of(time);
-        }
+    public record LostRename(String file, SimTime time, String from) implements TimedChange {
 
         @Override
         public String toString() {

@@ -89,7 +89,7 @@ final class Elector extends Candidate {
     // Follower and candidate.
 
     private void resetElectionTimer(Distribution span) {
-        cancel(electionTimer);
+        electionTimer.ifPresent(Timer::cancel);
         long drawn = span.sampleNanos(Kronos.random("election.timeout/" + host()));
         long nanos = tickClock().nanosUntilExpiry(drawn, host().clock().counted());
         electionTimer = Optional.of(whileUp(nanos, in(Turn.TIMER), () -> this.waitedEnough()));
@@ -209,7 +209,7 @@ final class Elector extends Candidate {
 
     private void winElection() {
         role = Role.LEADER;
-        cancel(electionTimer);
+        electionTimer.ifPresent(Timer::cancel);
         becomeLeader(voterState.term());
         if (voterState.term() > 1 || group().first().isEmpty()) {
             broadcastAfterQueuedWork(new LeaderHeartbeat(id(), voterState.term()));
@@ -307,9 +307,9 @@ final class Elector extends Candidate {
     }
 
     private void stopLeading() {
-        cancel(heartbeatTimer);
-        cancel(quorumCheckTimer);
-        cancel(appendTimer);
+        heartbeatTimer.ifPresent(Timer::cancel);
+        quorumCheckTimer.ifPresent(Timer::cancel);
+        appendTimer.ifPresent(Timer::cancel);
     }
 
     // Incoming messages.
@@ -468,9 +468,5 @@ final class Elector extends Candidate {
     @NonEvent
     public boolean isReady() {
         return mayVote;
-    }
-
-    private static void cancel(Optional<Timer> timer) {
-        timer.ifPresent(Timer::cancel);
     }
 }

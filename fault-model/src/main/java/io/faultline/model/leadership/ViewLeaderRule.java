@@ -8,46 +8,40 @@ import java.util.Optional;
 
 /// A rule that picks the leader from a membership view, for [ViewOrder] leadership. Each member has
 /// its own instance of the same rule.
-sealed interface ViewLeaderRule {
+abstract sealed class ViewLeaderRule {
+
+    protected Optional<Lead> lastLeader = Optional.empty();
 
     /// Returns the leader of a view, if there is one.
     ///
     /// @param now the time on the calling member's clock, in nanoseconds
-    Optional<Lead> leaderOf(MembershipView view, long now);
+    abstract Optional<Lead> leaderOf(MembershipView view, long now);
 
     /// The most recent result.
-    Optional<Lead> lastLeader();
+    Optional<Lead> lastLeader() {
+        return lastLeader;
+    }
 
     /// Allows the same view to be evaluated again, after it yielded no leader.
-    void allowReevaluation();
+    void allowReevaluation() {}
 
     /// Picks the first member in a fixed order.
-    final class First implements ViewLeaderRule {
+    static final class First extends ViewLeaderRule {
         private final LeaderOrder order;
-        private Optional<Lead> lastLeader = Optional.empty();
 
         First(LeaderOrder order) {
             this.order = order;
         }
 
         @Override
-        public Optional<Lead> leaderOf(MembershipView view, long now) {
+        Optional<Lead> leaderOf(MembershipView view, long now) {
             lastLeader = Optional.of(view.leader(order)).filter(lead -> lead.member() >= 0);
             return lastLeader;
         }
-
-        @Override
-        public Optional<Lead> lastLeader() {
-            return lastLeader;
-        }
-
-        @Override
-        public void allowReevaluation() {}
     }
 
     /// Keeps the winner of a ring election for as long as it stays in the view.
-    final class Found implements ViewLeaderRule {
-        private Optional<Lead> lastLeader = Optional.empty();
+    static final class Found extends ViewLeaderRule {
 
         /// Records the winner of the election.
         void recordWinner(Lead found) {
@@ -55,18 +49,10 @@ sealed interface ViewLeaderRule {
         }
 
         @Override
-        public Optional<Lead> leaderOf(MembershipView view, long now) {
+        Optional<Lead> leaderOf(MembershipView view, long now) {
             lastLeader = lastLeader.filter(lead -> isStillMember(lead, view));
             return lastLeader;
         }
-
-        @Override
-        public Optional<Lead> lastLeader() {
-            return lastLeader;
-        }
-
-        @Override
-        public void allowReevaluation() {}
     }
 
     /// Whether a leader is still in a view, and has not rejoined in that view.
@@ -79,9 +65,8 @@ sealed interface ViewLeaderRule {
 
     /// Elects the member with the lowest id when the leader is lost. If the previous election was
     /// too recent, there is no leader until the next change.
-    final class Elected implements ViewLeaderRule {
+    static final class Elected extends ViewLeaderRule {
         private final long cooldownNanos;
-        private Optional<Lead> lastLeader = Optional.empty();
         private Optional<Long> lastElectionAt = Optional.empty();
         private long lastEvaluatedView;
 
@@ -90,7 +75,7 @@ sealed interface ViewLeaderRule {
         }
 
         @Override
-        public Optional<Lead> leaderOf(MembershipView view, long now) {
+        Optional<Lead> leaderOf(MembershipView view, long now) {
             if (view.number() == lastEvaluatedView) {
                 return lastLeader;
             }
@@ -111,12 +96,7 @@ sealed interface ViewLeaderRule {
         }
 
         @Override
-        public Optional<Lead> lastLeader() {
-            return lastLeader;
-        }
-
-        @Override
-        public void allowReevaluation() {
+        void allowReevaluation() {
             lastEvaluatedView = 0;
         }
     }

@@ -78,51 +78,26 @@ public interface Message {
     /// The process of `partition` is gone, and its machine has closed the connections.
     ///
     /// @param incarnation of its node, so that this is told apart if it comes late
-    record Closed(PartitionId partition, int incarnation) implements Message {
-        @Override
-        public MessageKind kind() {
-            return MessageKind.GOODBYE;
-        }
-    }
+    record Closed(PartitionId partition, int incarnation) implements Message {}
 
     /// `partition` gives no answer to a question: its machine says that nothing runs there, or the
     /// watcher that has asked for another one has waited for long enough.
     ///
     /// @param number of the question
-    record Refused(PartitionId partition, long number) implements Message {
-        @Override
-        public MessageKind kind() {
-            return MessageKind.HEARTBEAT;
-        }
-    }
+    record Refused(PartitionId partition, long number) implements Message {}
 
     /// Another watcher is to ask whether `partition` is alive, and to say what came of it.
     ///
     /// @param number of the question
     /// @param asked when, in nanoseconds by the clock of the one who wants to know
     record SecondOpinion(PartitionId partition, Endpoint asker, long number, long asked)
-            implements Message {
-        @Override
-        public MessageKind kind() {
-            return MessageKind.HEARTBEAT;
-        }
-    }
+            implements Message {}
 
     /// Whom `partition` accuses at present, said in passing with a question or an answer.
-    record Accused(PartitionId partition, List<PartitionId> accused) implements Message {
-        @Override
-        public MessageKind kind() {
-            return MessageKind.TESTIMONY;
-        }
-    }
+    record Accused(PartitionId partition, List<PartitionId> accused) implements Message {}
 
     /// Most have accused `partition`, as one of them has found who tells all others.
-    record Agreed(PartitionId partition) implements Message {
-        @Override
-        public MessageKind kind() {
-            return MessageKind.TESTIMONY;
-        }
-    }
+    record Agreed(PartitionId partition) implements Message {}
 
     /// `partition` is to refuse operations and to answer when none is in flight.
     ///

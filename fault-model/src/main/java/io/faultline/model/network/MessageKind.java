@@ -18,7 +18,9 @@ public enum MessageKind implements MessageType {
             Message.Heartbeat.class,
             Message.NumberedHeartbeat.class,
             Message.SignOfLife.class,
-            Message.Renewal.class),
+            Message.Renewal.class,
+            Message.Refused.class,
+            Message.SecondOpinion.class),
     @Definition("shard → barrier: the shard has reached the barrier")
     BARRIER_ARRIVE(Message.BarrierArrive.class),
     @Definition("barrier → shard: the round has ended, complete or broken")
@@ -31,7 +33,7 @@ public enum MessageKind implements MessageType {
             "shard → coordinator: the node has finished its work and is shutting down; the shard is"
                 + " declared failed immediately. The operating system retransmits the message even"
                 + " after the node is down")
-    GOODBYE(Message.Goodbye.class),
+    GOODBYE(Message.Goodbye.class, Message.Closed.class),
     @Definition("coordinator → shard: refuse operations, and respond when none is in flight")
     PAUSE(Message.Pause.class),
     @Definition("shard → coordinator: no operation is in flight")
@@ -59,7 +61,11 @@ public enum MessageKind implements MessageType {
     @Definition(
             "watcher → coordinator's node: the watcher's report on a shard: alive, suspect or"
                     + " confirm")
-    TESTIMONY(Message.Testimony.class, Message.Vote.class),
+    TESTIMONY(
+            Message.Testimony.class,
+            Message.Vote.class,
+            Message.Accused.class,
+            Message.Agreed.class),
     @Definition(
             "watcher → coordinator's node: the watcher has restarted, so its earlier reports are"
                     + " void")
