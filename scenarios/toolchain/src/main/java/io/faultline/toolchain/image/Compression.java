@@ -1,5 +1,6 @@
 package io.faultline.toolchain.image;
 
+import org.apache.commons.io.input.ProxyInputStream;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 
 import java.io.BufferedInputStream;
@@ -70,7 +71,7 @@ enum Compression {
                 "%s is truncated or damaged (%s)", name, ImageException.describeCause(cause));
     }
 
-    private static final class DamageReporter extends FilterInputStream {
+    private static final class DamageReporter extends ProxyInputStream {
         private final String name;
 
         DamageReporter(InputStream in, String name) {
@@ -79,12 +80,8 @@ enum Compression {
         }
 
         @Override
-        public int read(byte[] buffer, int offset, int length) {
-            try {
-                return in.read(buffer, offset, length);
-            } catch (IOException e) {
-                throw damagedDataError(name, e);
-            }
-        }
-    }
+        protected void handleIOException(IOException cause) {
+throw damagedDataError(name, cause);
+}
+}
 }

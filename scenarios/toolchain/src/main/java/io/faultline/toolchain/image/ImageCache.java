@@ -1,5 +1,7 @@
 package io.faultline.toolchain.image;
 
+import java.nio.charset.StandardCharsets;
+import io.faultline.report.WholeFile;
 import io.faultline.toolchain.CacheEntry;
 import io.faultline.toolchain.CacheLeases;
 import io.faultline.toolchain.Directories;
@@ -87,7 +89,7 @@ record ImageCache(Path directory, long maxBytes) {
     /// Replaces what was remembered under the key.
     Image rememberUnderKey(String key, Image image) throws IOException {
         Files.createDirectories(keyFile(key).getParent());
-        AtomicFile.write(keyFile(key), image.id());
+        WholeFile.writeDurably(keyFile(key), out -> out.write(image.id().getBytes(StandardCharsets.UTF_8)));
         return image;
     }
 

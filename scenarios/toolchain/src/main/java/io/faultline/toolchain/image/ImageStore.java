@@ -1,5 +1,6 @@
 package io.faultline.toolchain.image;
 
+import org.apache.commons.io.function.IOSupplier;
 import io.faultline.toolchain.BuildEnvironment;
 import io.faultline.toolchain.Offline;
 
@@ -24,11 +25,6 @@ public final class ImageStore {
     private final ImageLimits limits;
     private final Retries retries;
     private final EngineImages engineImages;
-
-    @FunctionalInterface
-    private interface Lookup<T> {
-        T run() throws IOException;
-    }
 
     /// @param lockFile pins the images from registries; relative paths of archives start at its
     ///   directory
@@ -265,10 +261,10 @@ public final class ImageStore {
         return "manifest " + manifest;
     }
 
-    private <T> T withErrorContext(String reference, Lookup<T> lookup) {
+    private <T> T withErrorContext(String reference, IOSupplier<T> lookup) {
         ImageException failure;
         try {
-            return lookup.run();
+            return lookup.get();
         } catch (ImageException e) {
             failure = e;
         } catch (InvalidPathException e) {

@@ -1,5 +1,7 @@
 package io.faultline.toolchain.image;
 
+import java.nio.charset.StandardCharsets;
+import io.faultline.report.WholeFile;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -75,7 +77,7 @@ final class LockFile {
         if (Files.exists(file) && !Files.isWritable(file)) {
             throw new AccessDeniedException(file.toString());
         }
-        AtomicFile.write(Files.exists(file) ? file.toRealPath() : file, text.toString());
+        WholeFile.writeDurably(file, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
     }
 
     private SortedMap<String, Digest> readPins() {

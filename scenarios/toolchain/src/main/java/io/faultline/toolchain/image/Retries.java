@@ -1,5 +1,6 @@
 package io.faultline.toolchain.image;
 
+import org.apache.commons.io.function.IOSupplier;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
@@ -18,12 +19,6 @@ record Retries(Consumer<Duration> sleeper, Consumer<String> progress) {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final Set<Integer> RETRYABLE_STATUSES =
             Set.of(408, TOO_MANY_REQUESTS, 500, 502, 503, 504);
-
-    @FunctionalInterface
-    interface Attempt<T> {
-        /// @throws IOException only for a failure of the network or the server
-        T run() throws IOException;
-    }
 
     private static final class Busy extends IOException {
         private final int status;
@@ -58,12 +53,13 @@ record Retries(Consumer<Duration> sleeper, Consumer<String> progress) {
     }
 
     /// @param received the bytes so far; an attempt that sets a new record starts the count again
-    <T> T run(String registry, LongSupplier received, Attempt<T> attempt) {
+    /// @param attempt throws an [IOException] only for a failure of the network or the server
+<T> T run(String registry, LongSupplier received, IOSupplier<T> attempt) {
         long record = 0;
         int failures = 0;
         while (true) {
             try {
-                return attempt.run();
+                return attempt.get();
             } catch (IOException e) {
                 failures = received.getAsLong() > record ? 1 : failures + 1;
                 record = Math.max(record, received.getAsLong());
