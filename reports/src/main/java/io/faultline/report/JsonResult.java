@@ -38,6 +38,7 @@ public record JsonResult() implements Report {
     private static JsonObject json(Result result) {
         var verdict = result.verdict();
         var outcome = result.outcome();
+var failures = ThreadFailure.in(result.trace()).stream();
         return new JsonObject()
                 .with("schemaVersion", SCHEMA_VERSION)
                 .with("version", result.version())
@@ -68,16 +69,12 @@ public record JsonResult() implements Report {
                 .with(
                         "judgements",
                         verdict.judgements().stream().map(it -> json(it, outcome.clock())))
-                .with("notes", Optional.of(verdict.notes()).filter(it -> !it.isEmpty()))
+                .withUnlessEmpty("notes", verdict.notes())
                 .with("findings", result.findings().stream().map(JsonResult::json))
                 .with("found", result.found().stream().map(JsonResult::json))
-                .with(
-                        "threadFailures",
-                        Optional.of(ThreadFailure.in(result.trace()))
-                                .filter(failures -> !failures.isEmpty())
-                                .map(failures -> failures.stream().map(ThreadFailure::toJson)))
-                .with("evidence", Optional.of(result.evidence()).filter(it -> !it.isEmpty()))
-                .with("metrics", measurements(result.measurements()));
+                .withUnlessEmpty("threadFailures", failures.map(ThreadFailure::toJson).toList())
+.withUnlessEmpty("evidence", result.evidence())
+.with("metrics", measurements(result.measurements()));
     }
 
     private static JsonObject json(Phases phases) {

@@ -1,5 +1,8 @@
 package io.faultline.report.chart;
 
+import java.util.function.Function;
+import java.util.stream.Stream;
+import io.faultline.report.json.JsonObject;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.Location;
@@ -116,47 +119,38 @@ public record ClusterMap(
         return last;
     }
 
-    /// Writes a JSON object: `looks`, each a tone and a text; `spots`, each a list of times and
+    /// A JSON object: `looks`, each a tone and a text; `spots`, each a list of times and
     /// indexes of looks; `telling`, a time or -1; `charge` and `cuts`, lists of times and texts,
     /// the latter with the sides of all spots and the blocked directions.
-    void write(JsonGenerator json) {
+    JsonObject toJson() {
         var looks = new LinkedHashMap<Look, Integer>();
-        json.writeStartObject();
-        json.writeArrayPropertyStart("spots");
+        var states = new ArrayList<List<Object>>();
         for (var spot : spots) {
-            json.writeStartArray();
-            for (var change : spot.stateChanges()) {
-                json.writeNumber(change.since().nanos());
-                json.writeNumber(looks.computeIfAbsent(change.value(), _ -> looks.size()));
-            }
-            json.writeEndArray();
+            states.add(timed(spot.stateChanges(), look -> List.of(looks.computeIfAbsent(look, _ -> looks.size()))));
         }
-        json.writeEndArray();
-        json.writeArrayPropertyStart("looks");
-        for (var look : looks.keySet()) {
-            json.writeString(cssClass(look.tone()));
-            json.writeString(look.text());
-        }
-        json.writeEndArray();
-        json.writeArrayPropertyStart("charge");
-        for (var change : controllerChanges) {
-            json.writeNumber(change.since().nanos());
-            json.writeString(change.value());
-        }
-        json.writeEndArray();
-        json.writeNumberProperty("telling", worstMoment.map(SimTime::nanos).orElse(-1L));
-        json.writeArrayPropertyStart("cuts");
-        for (var change : connectivityChanges) {
-            json.writeNumber(change.since().nanos());
-            json.writeString(change.value().sentence());
-            json.writeString(String.join(",", change.value().sideLabels()));
-            json.writeString(String.join(" ", change.value().blockedDirections()));
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+        return new JsonObject()
+            .with("spots", states)
+            .with("looks", looks.keySet().stream().flatMap(it -> Stream.of(cssClass(it.tone()), it.text())))
+            .with("charge", timed(controllerChanges, List::of))
+            .with("telling", worstMoment.map(SimTime::nanos).orElse(-1L))
+            .with("cuts", timed(connectivityChanges, ClusterMap::texts));
     }
 
-    /// The CSS class of a tone.
+    /// The time of each change, followed by the items of its value.
+    private static <T> List<Object> timed(List<Change<T>> changes, Function<T, List<?>> items) {
+        var all = new ArrayList<>();
+        for (var change : changes) {
+            all.add(change.since());
+            all.addAll(items.apply(change.value()));
+        }
+        return all;
+    }
+
+    private static List<String> texts(Cut cut) {
+        return List.of(cut.sentence(), String.join(",", cut.sideLabels()), String.join(" ", cut.blockedDirections()));
+    }
+
+/// The CSS class of a tone.
     public static String cssClass(Tone tone) {
         return "is-" + tone.name().toLowerCase(Locale.ROOT);
     }

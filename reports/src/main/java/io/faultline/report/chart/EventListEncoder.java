@@ -1,5 +1,7 @@
 package io.faultline.report.chart;
 
+import java.util.stream.Stream;
+import io.faultline.report.json.JsonObject;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.PartitionId;
@@ -186,36 +188,14 @@ final class EventListEncoder {
         }
     }
 
-    /// Writes the sentences, the actors, and the [Log].
-    void write(JsonGenerator json) {
+    /// The sentences, the actors, and the [Log].
+    JsonObject toJson() {
         var log = new Log();
-        json.writeStartObject();
-        json.writeName("topics");
-        json.writeStartArray();
-        for (var topic : Topic.values()) {
-            json.writeString(Kind.name(topic));
-        }
-        json.writeEndArray();
-        json.writeName("sentences");
-        json.writeStartArray();
-        for (var sentence : sentences) {
-            json.writeNumber(sentence.topic);
-            json.writeString(sentence.text);
-        }
-        json.writeEndArray();
-        json.writeName("actors");
-        json.writeStartArray();
-        log.actorIndexByName.keySet().forEach(json::writeString);
-        json.writeEndArray();
-        json.writeStringProperty("log", log.lines.toString());
-        json.writeName("leftOut");
-        json.writeStartArray();
-        omittedByTemplate()
-                .forEach((sentence, count) -> {
-                    json.writeNumber(count);
-                    json.writeString(sentence);
-                });
-        json.writeEndArray();
-        json.writeEndObject();
+        return new JsonObject()
+            .with("topics", List.of(Topic.values()))
+            .with("sentences", sentences.stream().flatMap(it -> Stream.of(it.topic, it.text)))
+            .with("actors", log.actorIndexByName.keySet())
+            .with("log", log.lines.toString())
+            .with("leftOut", omittedByTemplate().entrySet().stream().flatMap(it -> Stream.of(it.getValue(), it.getKey())));
     }
 }

@@ -1,5 +1,10 @@
 package io.faultline.report.chart;
 
+import io.faultline.report.diagnosis.Finding;
+import java.util.Collections;
+import java.util.Arrays;
+import java.util.ArrayList;
+import io.faultline.report.json.JsonObject;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.cluster.Domain;
 import io.faultline.model.cluster.PartitionId;
@@ -47,13 +52,13 @@ public final class TimelineData {
 
     private final Result result;
     private final SimTime end;
-    private final JsonGenerator json;
+    private final List<JsonObject> lanes = new ArrayList<>();
     private final Map<PartitionId, List<Recoveries.Episode>> recoveries;
 
-    private TimelineData(Result result, JsonGenerator json) {
+    private TimelineData(Result result) {
         this.result = result;
         this.end = result.outcome().clock();
-        this.json = json;
+        
         this.recoveries =
                 Recoveries.of(result).episodes().stream()
                         .collect(
@@ -72,114 +77,72 @@ public final class TimelineData {
     ///
     /// @param cluster the cluster diagram's data, if the run had shards
     public static String toJson(Result result, Optional<ClusterMap> cluster) {
-        var out = new ByteArrayOutputStream();
-        try (var json = Json.compact(out)) {
-            new TimelineData(result, json).write(cluster);
-        }
         // Nothing in it may end the element, or begin a comment.
-        return out.toString(StandardCharsets.UTF_8).replace("<", "\\u003c");
+        return new TimelineData(result).collect(cluster).toCompactJson().replace("<", "\\u003c");
     }
 
-    private void write(Optional<ClusterMap> cluster) {
+    private JsonObject collect(Optional<ClusterMap> cluster) {
         var trace = result.reading();
         var health = Health.of(result);
-        json.writeStartObject();
-        json.writeNumberProperty("end", end.nanos());
-        json.writeStringProperty("who", result.authority().orElse(""));
-        writeArray(
-                "inks",
-                () -> List.of(Ink.values()).forEach(ink -> json.writeString(ink.cssName())));
-        writeArray(
-                "lanes",
-                () -> {
-                    writePhases(result.phases());
-                    writeLeaders(LeadershipLanes.of(result));
-                    writeFaults(health);
-                    writeDisputes();
-                    writeViolations();
-                    writeQuorumLanes(health);
-                    writePauses(health);
-                    writeLaneIfNotEmpty(
-                            "belief",
-                            "circuit breakers",
-                            OpenBreakers.of(trace, end),
-                            it -> new Piece(Ink.FAILED, it.from(), it.to(), "open", it.tooltip()));
-                });
-        var groups = ShardGroup.of(health.rows(), end);
-        int troubled =
-                groups.stream()
-                        .filter(TimelineData::isGroupWithIncidents)
-                        .mapToInt(group -> group.members().size())
-                        .sum();
-        writeArray(
-                "rows",
-                () -> {
-                    var kinds = Domains.of(result).kinds();
-                    for (var group : groups) {
-                        writeRow(
-                                group,
-                                kinds,
-                                troubled <= MAX_EXPANDABLE_SHARDS && isGroupWithIncidents(group));
-                    }
-                });
-        writeFindings();
-        writeRates(ClientTimeSeries.of(trace, end));
-        cluster.ifPresent(map -> {
-            json.writeName("cluster");
-            map.write(json);
-        });
-        json.writeName("events");
-        new EventListEncoder(trace).write(json);
-        json.writeEndObject();
+        addPhases(result.phases());
+        addLeaders(LeadershipLanes.of(result));
+        addFaults(health);
+        addDisputes();
+        addViolations();
+        addQuorumLanes(health);
+        addPauses(health);
+        addLaneIfNotEmpty("belief", "circuit breakers", OpenBreakers.of(trace, end),
+                it -> new Piece(Ink.FAILED, it.from(), it.to(), "open", it.tooltip()));
+        return new JsonObject()
+                .with("end", end)
+                .with("who", result.authority().orElse(""))
+                .with("inks", Stream.of(Ink.values()).map(Ink::cssName))
+                .with("lanes", lanes)
+                .with("rows", rows(ShardGroup.of(health.rows(), end)))
+                .with("findings", result.findings().stream().limit(MAX_FINDINGS).map(TimelineData::finding))
+                .with("rates", rates(ClientTimeSeries.of(trace, end)))
+                .with("cluster", cluster.map(ClusterMap::toJson))
+                .with("events", new EventListEncoder(trace).toJson());
     }
 
-    private static boolean isGroupWithIncidents(ShardGroup group) {
+    private Stream<JsonObject> rows(List<ShardGroup> groups) {
+        int troubled = groups.stream().filter(TimelineData::isGroupWithIncidents).mapToInt(group -> group.members().size()).sum();
+        boolean isExpandable = troubled <= MAX_EXPANDABLE_SHARDS;
+        var kinds = Domains.of(result).kinds();
+        return groups.stream().map(it -> row(it, kinds, isExpandable && isGroupWithIncidents(it)));
+    }
+
+private static boolean isGroupWithIncidents(ShardGroup group) {
         var first = group.members().getFirst();
         return !group.isSingleton() && !(first.beliefs().isEmpty() && first.downs().isEmpty());
-    }
-
-    private void writeArray(String name, Runnable content) {
-        json.writeName(name);
-        json.writeStartArray();
-        content.run();
-        json.writeEndArray();
     }
 
     /// A bar with a label and a tooltip.
     private record Piece(Ink ink, SimTime from, SimTime to, String label, String tooltip) {}
 
-    private void writeLane(String kind, String name, List<Piece> pieces) {
-        json.writeStartObject();
-        json.writeStringProperty("kind", kind);
-        json.writeStringProperty("name", name);
-        writeArray(
-                "bars",
-                () -> {
-                    for (var piece : pieces) {
-                        writeBar(piece.ink, piece.from, piece.to);
-                        json.writeString(piece.label);
-                        json.writeString(piece.tooltip);
-                    }
-                });
-        json.writeEndObject();
+    private void addLane(String kind, String name, List<Piece> pieces) {
+        var bars = new ArrayList<>();
+        for (var piece : pieces) {
+            addBar(bars, piece.ink, piece.from, piece.to, piece.label, piece.tooltip);
+        }
+        lanes.add(new JsonObject().with("kind", kind).with("name", name).with("bars", bars));
     }
 
-    /// Writes a lane unless it is empty.
-    private <T> void writeLaneIfNotEmpty(
+
+    private <T> void addLaneIfNotEmpty(
             String kind, String name, List<T> all, Function<T, Piece> piece) {
         if (!all.isEmpty()) {
-            writeLane(kind, name, all.stream().map(piece).toList());
+            addLane(kind, name, all.stream().map(piece).toList());
         }
     }
 
-    private void writeBar(Ink ink, SimTime from, SimTime to) {
-        json.writeNumber(ink.ordinal());
-        json.writeNumber(from.nanos());
-        json.writeNumber(to.nanos() - from.nanos());
+    private static void addBar(List<Object> bars, Ink ink, SimTime from, SimTime to, Object... more) {
+        Collections.addAll(bars, ink.ordinal(), from.nanos(), to.nanos() - from.nanos());
+        Collections.addAll(bars, more);
     }
 
-    private void writePhases(Phases phases) {
-        writeLane(
+private void addPhases(Phases phases) {
+        addLane(
                 "phases",
                 "phase",
                 Stream.of(
@@ -196,8 +159,8 @@ public final class TimelineData {
         return new Piece(Ink.PHASE, from, to.isAfter(end) ? end : to, name, name);
     }
 
-    private void writeLeaders(LeadershipLanes reigns) {
-        writeLaneIfNotEmpty(
+    private void addLeaders(LeadershipLanes reigns) {
+        addLaneIfNotEmpty(
                 "leadership",
                 "view",
                 reigns.views().views(),
@@ -205,7 +168,7 @@ public final class TimelineData {
         if (reigns.isEmpty()) {
             return;
         }
-        writeLaneIfNotEmpty(
+        addLaneIfNotEmpty(
                 "leadership",
                 "leader",
                 reigns.leaderPeriods(),
@@ -214,12 +177,12 @@ public final class TimelineData {
                                 it,
                                 it.leadership().isPresent() ? Ink.HEALTHY : Ink.GONE,
                                 " was leader"));
-        writeLaneIfNotEmpty(
+        addLaneIfNotEmpty(
                 "leadership",
                 "stale leader",
                 reigns.staleLeaders(),
                 it -> reignPiece(it, Ink.SUSPECTED, " was a stale leader"));
-        writeLaneIfNotEmpty(
+        addLaneIfNotEmpty(
                 "leadership",
                 "elections",
                 reigns.elections(),
@@ -241,13 +204,13 @@ public final class TimelineData {
         return new Piece(ink, reign.from(), reign.to(), text, reign.tooltip(does));
     }
 
-    private void writeFaults(Health health) {
+    private void addFaults(Health health) {
         var faults =
                 Bars.of(health, result).stream()
                         .filter(bar -> bar.look() == Bar.Look.FAULT)
                         .collect(GROUP_BY_LANE);
         faults.forEach((name, bars) ->
-                writeLane(
+                addLane(
                         "faults",
                         name,
                         bars.size() <= MAX_OUTAGE_BARS
@@ -266,11 +229,11 @@ public final class TimelineData {
                                         .toList()));
     }
 
-    private void writeDisputes() {
+    private void addDisputes() {
         OwnershipDisputes.of(result).stream()
                 .collect(GROUP_BY_LANE)
                 .forEach((name, bars) ->
-                        writeLaneIfNotEmpty("truth", name, bars, bar -> piece(Ink.SUSPECTED, bar)));
+                        addLaneIfNotEmpty("truth", name, bars, bar -> piece(Ink.SUSPECTED, bar)));
     }
 
     private static Piece piece(Ink ink, Bar bar) {
@@ -283,13 +246,13 @@ public final class TimelineData {
     }
 
     /// Marks the first violation of each expectation that has a witnessing observation.
-    private void writeViolations() {
+    private void addViolations() {
         var witnessed =
                 result.verdict().judgements().stream()
                         .filter(judgement -> judgement.answer() == Answer.VIOLATED)
                         .filter(judgement -> judgement.witness().isPresent())
                         .toList();
-        writeLaneIfNotEmpty(
+        addLaneIfNotEmpty(
                 "findings",
                 "violated",
                 witnessed,
@@ -300,17 +263,17 @@ public final class TimelineData {
     }
 
     /// The quorum lanes: the ground truth and each controller's view.
-    private void writeQuorumLanes(Health health) {
-        writeSpans(
+    private void addQuorumLanes(Health health) {
+        addSpans(
                 "truth",
                 "majority",
                 Ink.GONE,
                 health.majorityGone(),
                 "no majority",
                 "majority actually lost");
-        writeQuorumLossLane("quorum", health.believer(), health.quorumLost());
-        health.views().forEach((who, lost) -> writeQuorumLossLane("quorum, " + who, who, lost));
-        writeLaneIfNotEmpty(
+        addQuorumLossLane("quorum", health.believer(), health.quorumLost());
+        health.views().forEach((who, lost) -> addQuorumLossLane("quorum, " + who, who, lost));
+        addLaneIfNotEmpty(
                 "truth",
                 "coordinator",
                 health.coordinator(),
@@ -323,14 +286,14 @@ public final class TimelineData {
                                 "the coordinator was actually " + HealthMap.words(it.what())));
     }
 
-    private void writeQuorumLossLane(String name, String who, List<Health.Span<String>> lost) {
+    private void addQuorumLossLane(String name, String who, List<Health.Span<String>> lost) {
         var title = who + " considered the quorum lost";
-        writeSpans("belief", name, Ink.FAILED, lost, "no quorum", title);
+        addSpans("belief", name, Ink.FAILED, lost, "no quorum", title);
     }
 
     /// The script also draws these pauses on each shard's row.
-    private void writePauses(Health health) {
-        writeSpans(
+    private void addPauses(Health health) {
+        addSpans(
                 "truth",
                 "operations",
                 Ink.GONE,
@@ -339,139 +302,95 @@ public final class TimelineData {
                 "all shards reject operations during a recovery");
     }
 
-    private void writeSpans(
+    private void addSpans(
             String kind,
             String name,
             Ink ink,
             List<Health.Span<String>> all,
             String text,
             String title) {
-        writeLaneIfNotEmpty(kind, name, all, it -> new Piece(ink, it.from(), it.to(), text, title));
+        addLaneIfNotEmpty(kind, name, all, it -> new Piece(ink, it.from(), it.to(), text, title));
     }
 
-    private void writeRow(ShardGroup group, List<Domain> kinds, boolean withMembers) {
-        json.writeStartObject();
-        json.writeStringProperty("name", group.name());
-        var place =
-                kinds.stream().map(group.location()::in).filter(name -> !name.isEmpty()).toList();
-        json.writeStringProperty("place", String.join(" · ", place));
+    private JsonObject row(ShardGroup group, List<Domain> kinds, boolean withMembers) {
+        var place = kinds.stream().map(group.location()::in).filter(name -> !name.isEmpty()).toList();
+        var row = new JsonObject().with("name", group.name()).with("place", String.join(" · ", place));
         if (group.isSingleton()) {
-            writeArray("bars", () -> writeBars(group.members().getFirst()));
-            json.writeEndObject();
-            return;
+            return row.with("bars", bars(group.members().getFirst()));
         }
         var who = Ranks.inWords(group.members().stream().map(Health.Row::partition).toList());
-        json.writeStringProperty("story", group.summary());
-        json.writeNumberProperty("size", group.members().size());
-        json.writeStringProperty(
-                "who",
-                who.length() <= MAX_TEXT_LENGTH
-                        ? who
-                        : who.substring(0, who.lastIndexOf(' ', MAX_TEXT_LENGTH)) + " …");
-        writeArray(
-                "bars",
-                () -> {
-                    group.unhealthyCounts(false, end)
-                            .forEach(share -> writeMemberCount(Ink.SUSPECTED, share));
-                    group.unhealthyCounts(true, end)
-                            .forEach(share -> writeMemberCount(Ink.FAILED, share));
-                    for (var cause : DownCause.values()) {
-                        group.downCounts(cause, end)
-                                .forEach(share -> writeMemberCount(HealthMap.ink(cause), share));
-                    }
-                });
+        row.with("story", group.summary())
+           .with("size", group.members().size())
+           .with("who", who.length() <= MAX_TEXT_LENGTH ? who : who.substring(0, who.lastIndexOf(' ', MAX_TEXT_LENGTH)) + " …")
+           .with("bars", bars(group));
         if (withMembers) {
-            writeArray(
-                    "members",
-                    () -> {
-                        for (var member : group.members()) {
-                            json.writeString(member.partition().toString());
-                            json.writeStartArray();
-                            writeBars(member);
-                            json.writeEndArray();
-                        }
-                    });
+            row.with("members", group.members().stream().flatMap(it -> Stream.of(it.partition(), bars(it))));
         }
-        json.writeEndObject();
+        return row;
     }
 
-    private void writeMemberCount(Ink ink, Health.Span<Integer> share) {
-        writeBar(ink, share.from(), share.to());
-        json.writeNumber(share.what());
+    private List<Object> bars(ShardGroup group) {
+        var bars = new ArrayList<>();
+        addCounts(bars, Ink.SUSPECTED, group.unhealthyCounts(false, end));
+        addCounts(bars, Ink.FAILED, group.unhealthyCounts(true, end));
+        for (var cause : DownCause.values()) {
+            addCounts(bars, HealthMap.ink(cause), group.downCounts(cause, end));
+        }
+        return bars;
     }
 
-    private void writeBars(Health.Row row) {
+    private static void addCounts(List<Object> bars, Ink ink, List<Health.Span<Integer>> counts) {
+        counts.forEach(count -> addBar(bars, ink, count.from(), count.to(), count.what()));
+    }
+
+    private List<Object> bars(Health.Row row) {
+        var bars = new ArrayList<>();
         for (var belief : row.beliefs()) {
-            writeBar(Ink.valueOf(belief.what().name()), belief.from(), belief.to());
+            addBar(bars, Ink.valueOf(belief.what().name()), belief.from(), belief.to());
         }
-        row.refusals().forEach(refusal -> writeBar(Ink.HALTED, refusal.from(), refusal.to()));
+        row.refusals().forEach(refusal -> addBar(bars, Ink.HALTED, refusal.from(), refusal.to()));
         for (var down : row.downs()) {
-            writeBar(HealthMap.ink(down.what()), down.from(), down.to());
+            addBar(bars, HealthMap.ink(down.what()), down.from(), down.to());
         }
         for (var episode : recoveries.getOrDefault(row.partition(), List.of())) {
             for (var step : episode.steps()) {
-                writeBar(Ink.valueOf(step.activity().name()), step.from(), step.to());
+                addBar(bars, Ink.valueOf(step.activity().name()), step.from(), step.to());
             }
             for (var last : episode.ends()) {
                 if (last.how() != Recoveries.How.SUCCEEDED) {
                     var ink = last.how() == Recoveries.How.FAILED ? Ink.BAD : Ink.TEXT;
-                    writeBar(ink, last.at(), last.at());
+                    addBar(bars, ink, last.at(), last.at());
                 }
             }
         }
+        return bars;
     }
 
-    private void writeFindings() {
-        writeArray(
-                "findings",
-                () -> {
-                    var shown = result.findings().stream().limit(MAX_FINDINGS).toList();
-                    for (var finding : shown) {
-                        json.writeStartObject();
-                        json.writeStringProperty("label", finding.label());
-                        json.writeBooleanProperty("certain", finding.isCertain());
-                        json.writeNumberProperty("from", finding.from().nanos());
-                        json.writeNumberProperty("to", finding.to().nanos());
-                        json.writeNumberProperty("witness", finding.witness());
-                        json.writeStringProperty("sentence", finding.sentence());
-                        writeArray(
-                                "facts",
-                                () ->
-                                        finding.certificate().facts().stream()
-                                                .limit(MAX_FACTS)
-                                                .forEach(fact -> {
-                                                    json.writeNumber(fact.entry());
-                                                    json.writeString(fact.text());
-                                                }));
-                        json.writeEndObject();
-                    }
-                });
+    private static JsonObject finding(Finding finding) {
+        var facts = finding.certificate().facts().stream().limit(MAX_FACTS);
+        return new JsonObject()
+                .with("label", finding.label())
+                .with("certain", finding.isCertain())
+                .with("from", finding.from())
+                .with("to", finding.to())
+                .with("witness", finding.witness())
+                .with("sentence", finding.sentence())
+                .with("facts", facts.flatMap(fact -> Stream.of(fact.entry(), fact.text())));
     }
 
-    private void writeRates(ClientTimeSeries rates) {
+    private static Optional<JsonObject> rates(ClientTimeSeries rates) {
         if (rates.isEmpty()) {
-            return;
+            return Optional.empty();
         }
-        json.writeName("rates");
-        json.writeStartObject();
-        json.writeNumberProperty("window", rates.window().nanos());
-        writeArray("done", () -> writeNumbers(rates.completedCounts()));
-        writeArray("failed", () -> writeNumbers(rates.failedCounts()));
-        writeArray("median", () -> writeNumbers(rates.medianLatencies()));
-        writeArray("tail", () -> writeNumbers(rates.p99Latencies()));
-        json.writeEndObject();
+        return Optional.of(new JsonObject()
+                .with("window", rates.window().nanos())
+                .with("done", Arrays.stream(rates.completedCounts()).boxed())
+                .with("failed", Arrays.stream(rates.failedCounts()).boxed())
+                .with("median", micros(rates.medianLatencies()))
+                .with("tail", micros(rates.p99Latencies())));
     }
 
-    private void writeNumbers(int... numbers) {
-        for (int number : numbers) {
-            json.writeNumber(number);
-        }
-    }
-
-    /// Writes nanoseconds as microseconds.
-    private void writeNumbers(long... numbers) {
-        for (long number : numbers) {
-            json.writeNumber(number < 0 ? -1 : number / 1000);
-        }
+    private static Stream<Long> micros(long... nanos) {
+        return Arrays.stream(nanos).mapToObj(it -> it < 0 ? -1 : it / 1000);
     }
 }

@@ -1,5 +1,11 @@
 package io.faultline.report.json;
 
+import tools.jackson.core.JsonToken;
+import java.util.function.Function;
+import java.util.SequencedMap;
+import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.ArrayList;
 import tools.jackson.core.JsonEncoding;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -16,13 +22,13 @@ import java.io.OutputStream;
 /// JSON as all our files have it: UTF-8, and lines that end with one line feed on every system.
 public final class Json {
 
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = JsonFactory.builder().rootValueSeparator("").build();
 
     private Json() {}
 
     /// A generator of one compact value after another, with nothing between them.
     public static JsonGenerator compact(OutputStream out) {
-        return FACTORY.createGenerator(new Context(null), out, JsonEncoding.UTF8);
+        return FACTORY.createGenerator(ObjectWriteContext.empty(), out, JsonEncoding.UTF8);
     }
 
     /// A parser of one value after another.
@@ -30,11 +36,39 @@ public final class Json {
         return FACTORY.createParser(ObjectReadContext.empty(), text);
     }
 
-    /// A generator of one value that people can read.
-    public static JsonGenerator indented(OutputStream out) {
-        return indented(out, new DefaultIndenter("  ", "\n"));
+    /// Reads the value that begins at a parser's current token, as strings, booleans, lists, and
+    /// numbers: `Long`, `Double`, or `BigInteger` beyond 64 bits.
+    ///
+    /// @param object makes the value of an object from its members
+    /// @param nothing stands for `null`
+    public static Object read(JsonParser parser, Function<SequencedMap<String, Object>, ?> object, Object nothing) {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> {
+                var members = new LinkedHashMap<String, Object>();
+                for (var name = parser.nextName(); name != null; name = parser.nextName()) {
+                    parser.nextToken();
+                    members.put(name, read(parser, object, nothing));
+                }
+                yield object.apply(members);
+            }
+            case START_ARRAY -> {
+                var items = new ArrayList<>();
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    items.add(read(parser, object, nothing));
+                }
+                yield Collections.unmodifiableList(items);
+            }
+            case VALUE_STRING -> parser.getString();
+            case VALUE_NUMBER_INT -> parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? parser.getBigIntegerValue() : Long.valueOf(parser.getLongValue());
+            case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
+            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+            case VALUE_NULL -> nothing;
+            case null, default -> throw new IllegalArgumentException("expected a JSON value");
+        };
     }
 
+    /// A generator of one value that people can read.
+    ///
     /// @param lists how lists are indented
     static JsonGenerator indented(OutputStream out, DefaultPrettyPrinter.Indenter lists) {
         var printer =
@@ -43,30 +77,12 @@ public final class Json {
                                         .withObjectNameValueSpacing(Separators.Spacing.AFTER))
                         .withObjectIndenter(new DefaultIndenter("  ", "\n"))
                         .withArrayIndenter(lists);
-        return FACTORY.createGenerator(new Context(printer), out, JsonEncoding.UTF8);
-    }
-
-    private static final class Context extends ObjectWriteContext.Base {
-        private final PrettyPrinter printer;
-
-        Context(PrettyPrinter printer) {
-            this.printer = printer;
-        }
-
-        @Override
-        public PrettyPrinter getPrettyPrinter() {
-            return printer;
-        }
-
-        @Override
-        public boolean hasPrettyPrinter() {
-            return printer != null;
-        }
-
-        @Override
-        public tools.jackson.core.SerializableString getRootValueSeparator(
-                tools.jackson.core.SerializableString byDefault) {
-            return null;
-        }
+        var context = new ObjectWriteContext.Base() {
+            @Override
+            public PrettyPrinter getPrettyPrinter() {
+                return printer;
+            }
+        };
+        return FACTORY.createGenerator(context, out, JsonEncoding.UTF8);
     }
 }

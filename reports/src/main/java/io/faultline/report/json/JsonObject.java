@@ -1,5 +1,7 @@
 package io.faultline.report.json;
 
+import tools.jackson.core.util.DefaultIndenter;
+import java.util.Collection;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,20 +27,21 @@ public final class JsonObject {
         return this;
     }
 
+    /// Adds a field, unless it has no elements.
+    public JsonObject withUnlessEmpty(String name, Collection<?> elements) {
+        return elements.isEmpty() ? this : with(name, elements);
+    }
+
     Map<String, Object> fields() {
         return fields;
     }
 
     /// Returns compact JSON on one line.
     public String toCompactJson() {
-        var bytes = new ByteArrayOutputStream();
-        try (var json = Json.compact(bytes)) {
-            RecordJson.value(json, this);
-        }
-        return bytes.toString(StandardCharsets.UTF_8);
-    }
+        return RecordJson.toCompactJson(this);
+}
 
-    /// Returns indented JSON that ends with a newline.
+/// Returns indented JSON that ends with a newline.
     public String toIndentedJson() {
         var bytes = new ByteArrayOutputStream();
         write(bytes);
@@ -47,7 +50,7 @@ public final class JsonObject {
 
     /// Writes the same JSON as [#toIndentedJson].
     public void write(OutputStream out) {
-        try (var json = Json.indented(out)) {
+        try (var json = Json.indented(out, new DefaultIndenter("  ", "\n"))) {
             RecordJson.value(json, this);
             json.writeRaw('\n');
         }

@@ -1,5 +1,6 @@
 package io.faultline.report.json;
 
+import java.math.BigDecimal;
 import io.faultline.kernel.Accessor;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
@@ -57,11 +58,11 @@ public final class RecordJson {
         value(json, value, true);
     }
 
-    /// Returns a record in the result format, on one line.
-    public static String toCompactJson(Record record) {
+    /// Returns a value in the result format, on one line.
+    public static String toCompactJson(Object value) {
         var bytes = new ByteArrayOutputStream();
         try (var json = Json.compact(bytes)) {
-            value(json, record);
+            value(json, value);
         }
         return bytes.toString(StandardCharsets.UTF_8);
     }
@@ -121,7 +122,8 @@ public final class RecordJson {
                 json.writeEndObject();
             }
             case Observed(var what) -> value(json, what, false);
-            case Record record -> writeRecord(json, record, inResult);
+            case BigDecimal number -> json.writeNumber(number);
+case Record record -> writeRecord(json, record, inResult);
             default ->
                     throw new IllegalArgumentException(
                             "cannot convert " + value.getClass().getName() + " to JSON");

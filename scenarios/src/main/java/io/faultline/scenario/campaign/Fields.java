@@ -54,34 +54,10 @@ public record Fields(SequencedMap<String, Object> values) {
 
     /// The value that begins at the current token.
     static Object value(JsonParser parser) {
-        return switch (parser.currentToken()) {
-            case START_OBJECT -> {
-                var values = new LinkedHashMap<String, Object>();
-                while (parser.nextToken() != JsonToken.END_OBJECT) {
-                    var name = parser.currentName();
-                    parser.nextToken();
-                    values.put(name, value(parser));
-                }
-                yield new Fields(values);
-            }
-            case START_ARRAY -> {
-                var items = new ArrayList<Object>();
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    items.add(value(parser));
-                }
-                yield List.copyOf(items);
-            }
-            case VALUE_STRING -> parser.getString();
-            case VALUE_NUMBER_INT -> parser.getLongValue();
-            case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
-            case VALUE_TRUE -> true;
-            case VALUE_FALSE -> false;
-            case VALUE_NULL -> "";
-            case null, default -> throw new IllegalArgumentException("expected a JSON value");
-        };
-    }
+        return Json.read(parser, Fields::new, "");
+}
 
-    /// A record whose components have these values. What is missing has to be optional.
+/// A record whose components have these values. What is missing has to be optional.
     public <R extends Record> R as(Class<R> type) {
         return RecordCopier.construct(
                 type, Arrays.stream(type.getRecordComponents()).map(this::of).toArray());
@@ -89,7 +65,7 @@ public record Fields(SequencedMap<String, Object> values) {
 
     private Object of(RecordComponent component) {
         var name = component.getName();
-        if (component.getType() == Optional.class && !values.containsKey(name)) {
+        if (component.getType() == Optional.class && !has(name)) {
             return Optional.empty();
         }
         try {
@@ -129,7 +105,7 @@ public record Fields(SequencedMap<String, Object> values) {
         };
     }
 
-    static Object constant(Class<?> type, String name) {
+    static <T> T constant(Class<T> type, String name) {
         for (var constant : type.getEnumConstants()) {
             if (Kind.name((Enum<?>) constant).equals(name)) {
                 return constant;
@@ -138,7 +114,11 @@ public record Fields(SequencedMap<String, Object> values) {
         throw new IllegalArgumentException("unknown " + type.getSimpleName() + ": " + name);
     }
 
-    public String text(String name) {
+    public boolean has(String name) {
+return values.containsKey(name);
+}
+
+public String text(String name) {
         return get(name, String.class);
     }
 
@@ -158,7 +138,11 @@ public record Fields(SequencedMap<String, Object> values) {
         return get(name, List.class);
     }
 
-    private <T> T get(String name, Class<T> type) {
+    public List<Fields> objects(String name) {
+return list(name).stream().map(Fields.class::cast).toList();
+}
+
+private <T> T get(String name, Class<T> type) {
         var value = values.get(name);
         if (!type.isInstance(value)) {
             throw improper(name, null);

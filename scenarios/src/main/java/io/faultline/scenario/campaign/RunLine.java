@@ -200,7 +200,7 @@ final class RunLine {
             case "seed" -> seed = json.getLongValue();
             case "fingerprint" -> fingerprint = text(json);
             case "eventHash" -> eventHash = text(json);
-            case "answer" -> answer = (Answer) Fields.constant(Answer.class, text(json));
+            case "answer" -> answer = Fields.constant(Answer.class, text(json));
             case "exitCode" -> exitCode = json.getIntValue();
             case "signature" -> {
                 var text = text(json);
@@ -209,7 +209,7 @@ final class RunLine {
             case "findings" -> findings = readMap(json, new LinkedHashMap<>(), RunLine::text);
             case "found" -> readMap(json, found, RunLine::text);
             case "ending" ->
-                    ending = (Outcome.Ending) Fields.constant(Outcome.Ending.class, text(json));
+                    ending = Fields.constant(Outcome.Ending.class, text(json));
             case "virtualTime" -> virtualTime = json.getLongValue();
             case "events" -> events = json.getLongValue();
             case "effective" -> effective = readNumbers(json);

@@ -42,9 +42,7 @@ final class ComparisonJson {
                                         .with("condition", condition.text())
                                         .with("answer", answer)
                                         .with("pairs", comparison.pairCount(condition))));
-        var json =
-                new JsonObject()
-                        .with("schemaVersion", SCHEMA_VERSION)
+        return new JsonObject().with("schemaVersion", SCHEMA_VERSION)
                         .with("version", version)
                         .with("outcome", comparison.outcome())
                         .with("exitCode", comparison.exitCode())
@@ -68,11 +66,7 @@ final class ComparisonJson {
                         .with("newFailures", toJson(comparison.newFailures()))
                         .with("vanishedFailures", toJson(comparison.vanishedFailures()))
                         .with("verdicts", verdicts)
-                        .with("conditions", conditions);
-        return comparison
-                .logComparison()
-                .map(it -> json.with("logs", it.toJson()))
-                .orElse(json)
+                        .with("conditions", conditions).with("logs", comparison.logComparison().map(LogComparison::toJson))
                 .toIndentedJson();
     }
 

@@ -100,9 +100,8 @@ record StoredTimeline(
                 .filter(String.class::isInstance)
                 .forEach(it -> leftOut.add((String) it));
         var partitions = new LinkedHashMap<String, Object>();
-        for (var item : fields.list("rows")) {
-            var row = (Fields) item;
-            if (!row.values().containsKey("size")) {
+        for (var row : fields.objects("rows")) {
+            if (!row.has("size")) {
                 partitions.put(row.text("name"), row.list("bars"));
             }
         }

@@ -179,7 +179,8 @@ public final class SplittingLog implements AutoCloseable {
                 .forEach(line -> {
                     try {
                         var ascent = Fields.read(line);
-                        known.put(ascent.number("seed"), parseSteps(ascent));
+                        var steps = ascent.objects("steps").stream().map(it -> it.as(Step.class));
+known.put(ascent.number("seed"), steps.toList());
                     } catch (IllegalArgumentException e) {
                         throw new DamagedResults(file, e.getMessage());
                     }
@@ -195,13 +196,6 @@ public final class SplittingLog implements AutoCloseable {
                 .with("runs", runs)
                 .with("scenario", ScenarioWriter.write(scenario))
                 .toCompactJson();
-    }
-
-    private static List<Step> parseSteps(Fields ascent) {
-        return ascent.list("steps").stream()
-                .map(Fields.class::cast)
-                .map(step -> new Step((int) step.number("runs"), (int) step.number("reached")))
-                .toList();
     }
 
     /// The logged result of the ascent with a seed.

@@ -52,7 +52,7 @@ public record Advice(List<String> mechanism, Optional<Remedies> remedies) {
     }
 
     JsonObject addTo(JsonObject json) {
-        return json.with("mechanism", Optional.of(mechanism).filter(it -> !it.isEmpty()))
+        return json.withUnlessEmpty("mechanism", mechanism)
                 .with("remedies", remedies);
     }
 

@@ -365,11 +365,7 @@ public record ExplainReport(Explanation explanation, Advice advice, String repla
                             .with("t", node.time())
                             .with(
                                     "causes",
-                                    node.causes().stream()
-                                            .map(edge ->
-                                                    new JsonObject()
-                                                            .with("from", edge.from())
-                                                            .with("joint", edge.joint())))
+                                    node.causes())
                             .with("joint", node.joint())
                             .with("later", node.later())
                             .with("open", node.open())

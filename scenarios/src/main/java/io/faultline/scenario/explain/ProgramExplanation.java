@@ -57,7 +57,7 @@ public record ProgramExplanation(
         }
         try {
             var fields = Fields.read(Files.readString(file));
-            return fields.values().containsKey("evidence")
+            return fields.has("evidence")
                             && fields.text("verdict").equals("violated")
                     ? Optional.of(fields.as(ProgramExplanation.class))
                             .filter(it -> !it.evidence.isEmpty())

@@ -1,5 +1,6 @@
 package io.faultline.scenario.export;
 
+import io.faultline.scenario.log.RecordedLog;
 import io.faultline.model.recovery.Recovery;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.campaign.DamagedResults;
@@ -27,7 +28,7 @@ import java.util.zip.ZipException;
 /// leadership. The log is streamed, so it may be of any length.
 final class PerfettoExport {
 
-    private static final String EVENTS_FILE = "events.ndjson";
+    
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final String FAULTS_GROUP = "faults";
     private static final String NODES_GROUP = "nodes";
@@ -37,7 +38,7 @@ final class PerfettoExport {
     private static final Track OPERATIONS_TRACK = new Track(SYSTEM_GROUP, "operations per second");
     private static final Track BARRIER_TRACK = new Track(SYSTEM_GROUP, "barrier");
     private static final Track QUORUM_TRACK = new Track(SYSTEM_GROUP, "quorum (ground truth)");
-    private static final Map<String, Object> NO_DETAILS = Map.of();
+    
 
     private final TraceEventWriter traceWriter;
     private final Map<String, Track> faultTracks = new HashMap<>();
@@ -53,50 +54,35 @@ final class PerfettoExport {
     ///
     /// @param results the run's directory, or its event log
     static void write(Path results, OutputStream out) throws IOException {
-        var log = eventLogFile(results);
-        var result = log.resolveSibling("result.json");
-        try (var lines = openLog(log);
-                var tracks = new TraceEventWriter(out)) {
+        var log = findLog(results);
+var result = log.file().resolveSibling("result.json");
+        try (var tracks = new TraceEventWriter(out)) {
             var timeline = new PerfettoExport(tracks);
             if (Files.exists(result)) {
                 timeline.writePhases(result);
             }
-            int number = 1;
-            for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                timeline.convertLine(log, number++, line);
-            }
-            timeline.finishTimeline();
-        } catch (EOFException | ZipException e) {
-            throw new DamagedResults(log, "it cannot be decompressed");
-        }
-    }
+            log.forEachStoredLine((line, number) -> timeline.convertLine(log, number, line));
+timeline.finishTimeline();
+}
+}
 
-    private static Path eventLogFile(Path results) {
-        var folder = Files.isDirectory(results) ? results : results.resolveSibling("");
+private static RecordedLog findLog(Path results) {
+var folder = Files.isDirectory(results) ? results : results.resolveSibling("");
         var name = results.getFileName() == null ? "" : results.getFileName().toString();
         if (Files.isRegularFile(results) && name.contains(".ndjson") && !name.startsWith("runs")) {
-            return results;
-        }
-        for (var log : List.of(folder.resolve(EVENTS_FILE), folder.resolve(EVENTS_FILE + ".gz"))) {
-            if (Files.exists(log)) {
-                return log;
-            }
-        }
-        throw ScenarioException.missing(
+            return new RecordedLog(results);
+}
+var found = RecordedLog.in(folder);
+if (found.isPresent()) {
+return found.get();
+}
+throw ScenarioException.missing(
                 results.toString(),
                 Files.exists(folder.resolve("runs.ndjson"))
                         ? "a timeline requires a single run, but this directory contains many;"
                                 + " ./faultline run --seed N --out DIR reproduces one of them with"
                                 + " its events"
-                        : "no " + EVENTS_FILE + " found");
-    }
-
-    private static BufferedReader openLog(Path log) throws IOException {
-        InputStream bytes = Files.newInputStream(log);
-        if (log.toString().endsWith(".gz")) {
-            bytes = new GZIPInputStream(bytes, 1 << 16);
-        }
-        return new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8));
+                        : "no events.ndjson found");
     }
 
     private void writePhases(Path result) throws IOException {
@@ -107,7 +93,7 @@ final class PerfettoExport {
             for (var phase : fields.fields("phases").values().entrySet()) {
                 var span = (Fields) phase.getValue();
                 if (span.number("from") < Math.min(endNanos, span.number("to"))) {
-                    traceWriter.beginSlice(track, phase.getKey(), span.number("from"), NO_DETAILS);
+                    traceWriter.beginSlice(track, phase.getKey(), span.number("from"));
                     traceWriter.endSlice(track, Math.min(endNanos, span.number("to")));
                 }
             }
@@ -116,19 +102,19 @@ final class PerfettoExport {
         }
     }
 
-    private void convertLine(Path log, int number, String line) {
-        try {
-            var event = Fields.read(line);
-            long now = event.number("t");
-            endNanos = Math.max(endNanos, now);
-            flushOperationCounts(now);
-            writeEvent(event.text("kind"), event.fields("what"), event.text("actor"), now);
-        } catch (IllegalArgumentException e) {
-            throw new DamagedResults(log, "line " + number + " is not an event");
-        }
-    }
+    private void convertLine(RecordedLog log, long number, String line) {
+try {
+var event = Fields.read(line);
+long now = event.number("t");
+endNanos = Math.max(endNanos, now);
+flushOperationCounts(now);
+writeEvent(event.text("kind"), event.fields("what"), event.text("actor"), now);
+} catch (IllegalArgumentException _) {
+throw log.notAnEvent(number);
+}
+}
 
-    private void finishTimeline() {
+private void finishTimeline() {
         flushOperationCounts(endNanos + NANOS_PER_SECOND);
         traceWriter.endOpenSlices(endNanos);
     }
@@ -136,13 +122,13 @@ final class PerfettoExport {
     private void writeEvent(String kind, Fields what, String actor, long now) {
         switch (kind) {
             case "partition-placed" ->
-                    traceWriter.declareTrack(new Track(GROUND_TRUTH_GROUP, what.text("partition")));
+                    traceWriter.declareTrack(shardTrack(GROUND_TRUTH_GROUP, what));
             case "fault-injected", "fault-took-effect", "fault-healed", "fault-skipped" ->
                     writeFaultEvent(kind, what, now);
             case "node-crashed", "node-stopped", "node-wiped", "node-paused" -> {
                 var node = what.text("node");
                 traceWriter.beginSlice(
-                        new Track(NODES_GROUP, node), kind.substring(5), now, NO_DETAILS);
+                        new Track(NODES_GROUP, node), kind.substring(5), now);
                 if (!kind.equals("node-paused")) {
                     traceWriter.endSlice(new Track(LEADERSHIP_GROUP, node), now);
                 }
@@ -151,36 +137,34 @@ final class PerfettoExport {
                     traceWriter.endSlice(new Track(NODES_GROUP, what.text("node")), now);
             case "partition-down" ->
                     traceWriter.beginSlice(
-                            new Track(GROUND_TRUTH_GROUP, what.text("partition")),
+                            shardTrack(GROUND_TRUTH_GROUP, what),
                             what.text("cause"),
-                            now,
-                            NO_DETAILS);
+                            now);
             case "partition-up" ->
                     traceWriter.endSlice(
-                            new Track(GROUND_TRUTH_GROUP, what.text("partition")), now);
+                            shardTrack(GROUND_TRUTH_GROUP, what), now);
             case "leader-elected" ->
                     traceWriter.beginSlice(
-                            new Track(LEADERSHIP_GROUP, what.text("node")),
+                            leaderTrack(what),
                             "leader, term " + what.number("term"),
-                            now,
-                            NO_DETAILS);
+                            now);
             case "leader-stepped-down" ->
-                    traceWriter.endSlice(new Track(LEADERSHIP_GROUP, what.text("node")), now);
+                    traceWriter.endSlice(leaderTrack(what), now);
             case "vote-asked", "election-failed" ->
                     traceWriter.markInstant(
-                            new Track(LEADERSHIP_GROUP, what.text("node")),
+                            leaderTrack(what),
                             kind,
                             now,
-                            eventDetails(what));
+                            what.values());
             case "quorum-gone" ->
-                    traceWriter.beginSlice(QUORUM_TRACK, "none", now, eventDetails(what));
+                    traceWriter.beginSlice(QUORUM_TRACK, "none", now, what.values());
             case "quorum-back" -> traceWriter.endSlice(QUORUM_TRACK, now);
             case "round-opened" ->
                     traceWriter.beginSlice(
-                            BARRIER_TRACK, "round " + what.number("round"), now, NO_DETAILS);
+                            BARRIER_TRACK, "round " + what.number("round"), now);
             case "round-completed" -> traceWriter.endSlice(BARRIER_TRACK, now);
             case "round-broken", "round-went-on" -> {
-                traceWriter.markInstant(BARRIER_TRACK, kind, now, eventDetails(what));
+                traceWriter.markInstant(BARRIER_TRACK, kind, now, what.values());
                 traceWriter.endSlice(BARRIER_TRACK, now);
             }
             case "operation-completed", "operation-rejected", "operation-lost" ->
@@ -191,9 +175,9 @@ final class PerfettoExport {
 
     /// Overlapping injections of one fault get separate tracks.
     private void writeFaultEvent(String kind, Fields what, long now) {
-        long occurrence = what.values().containsKey("occurrence") ? what.number("occurrence") : 1;
+        long occurrence = what.has("occurrence") ? what.number("occurrence") : 1;
         var key = what.number("fault") + "/" + occurrence;
-        var name = what.values().containsKey("kind") ? " " + what.text("kind") : "";
+        var name = what.has("kind") ? " " + what.text("kind") : "";
         switch (kind) {
             case "fault-injected" -> {
                 var track = new Track(FAULTS_GROUP, what.number("fault") + name);
@@ -201,11 +185,11 @@ final class PerfettoExport {
                     track = new Track(FAULTS_GROUP, what.number("fault") + name + " (" + i + ")");
                 }
                 faultTracks.put(key, track);
-                traceWriter.beginSlice(track, what.text("kind"), now, eventDetails(what));
+                traceWriter.beginSlice(track, what.text("kind"), now, what.values());
             }
             case "fault-took-effect" -> {
                 if (faultTracks.containsKey(key)) {
-                    traceWriter.markInstant(faultTracks.get(key), "took effect", now, NO_DETAILS);
+                    traceWriter.markInstant(faultTracks.get(key), "took effect", now, Map.of());
                 }
             }
             case "fault-healed" -> {
@@ -218,92 +202,84 @@ final class PerfettoExport {
                             new Track(FAULTS_GROUP, what.number("fault") + name),
                             "skipped",
                             now,
-                            eventDetails(what));
+                            what.values());
         }
     }
 
     /// Adds an event about a controller's view or its recovery actions.
     private void writeViewEvent(String kind, Fields what, String who, long now) {
         var recoveries = "recoveries by " + who;
+var pauses = new Track(SYSTEM_GROUP, "pauses by " + who);
+var quorum = new Track(SYSTEM_GROUP, "quorum (view of " + who + ")");
         switch (kind) {
             case "status-changed" -> {
-                var track = new Track("shards (view of " + who + ")", shardName(what));
+                var track = shardTrack("shards (view of " + who + ")", what);
                 if (what.text("to").equals("healthy")) {
                     traceWriter.endSlice(track, now);
                 } else {
-                    traceWriter.beginSlice(track, what.text("to"), now, eventDetails(what));
+                    traceWriter.beginSlice(track, what.text("to"), now, what.values());
                 }
             }
             case "queued" ->
                     traceWriter.beginSlice(
-                            new Track(recoveries, shardName(what)), kind, now, NO_DETAILS);
+                            shardTrack(recoveries, what), kind, now);
             case "lock-reserved" ->
                     traceWriter.beginSlice(
-                            new Track(recoveries, shardName(what)), "waiting", now, NO_DETAILS);
+                            shardTrack(recoveries, what), "waiting", now);
             case "retry-scheduled" ->
                     traceWriter.beginSlice(
-                            new Track(recoveries, shardName(what)), "backoff", now, NO_DETAILS);
+                            shardTrack(recoveries, what), "backoff", now);
             case "phase-entered" -> {
-                var track = new Track(recoveries, shardName(what));
+                var track = shardTrack(recoveries, what);
                 var phase = what.text("phase");
                 if (phase.equals("complete") || phase.equals("failed")) {
-                    traceWriter.markInstant(track, phase, now, eventDetails(what));
+                    traceWriter.markInstant(track, phase, now, what.values());
                     traceWriter.endSlice(track, now);
                 } else {
-                    traceWriter.beginSlice(track, phase, now, eventDetails(what));
+                    traceWriter.beginSlice(track, phase, now, what.values());
                 }
             }
             case "lock-released", "lock-timed-out", "lock-withdrawn" ->
-                    traceWriter.endSlice(new Track(recoveries, shardName(what)), now);
+                    traceWriter.endSlice(shardTrack(recoveries, what), now);
             case "escalated" -> {
-                var track = new Track(recoveries, shardName(what));
+                var track = shardTrack(recoveries, what);
                 traceWriter.endSlice(track, now);
-                traceWriter.markInstant(track, kind, now, eventDetails(what));
+                traceWriter.markInstant(track, kind, now, what.values());
             }
             case "paused" ->
                     traceWriter.beginSlice(
-                            new Track(SYSTEM_GROUP, "pauses by " + who), kind, now, NO_DETAILS);
+                            pauses, kind, now);
             case "resumed" ->
-                    traceWriter.endSlice(new Track(SYSTEM_GROUP, "pauses by " + who), now);
+                    traceWriter.endSlice(pauses, now);
             case "quorum-lost" ->
                     traceWriter.beginSlice(
-                            new Track(SYSTEM_GROUP, "quorum (view of " + who + ")"),
+                            quorum,
                             "none",
                             now,
-                            eventDetails(what));
+                            what.values());
             case "quorum-restored" ->
                     traceWriter.endSlice(
-                            new Track(SYSTEM_GROUP, "quorum (view of " + who + ")"), now);
+                            quorum, now);
             case "mandate-taken" ->
                     traceWriter.beginSlice(
                             new Track(LEADERSHIP_GROUP, "leadership term"),
                             who + ", term " + what.number("term"),
-                            now,
-                            NO_DETAILS);
+                            now);
             default -> {
                 // Frequent events, such as messages, would hide everything else.
             }
         }
     }
 
-    private static String shardName(Fields what) {
-        return what.text("partition");
-    }
+    private static Track shardTrack(String group, Fields what) {
+return new Track(group, what.text("partition"));
+}
 
-    private static Map<String, Object> eventDetails(Fields what) {
-        var details = new LinkedHashMap<String, Object>();
-        what.values()
-                .forEach((name, value) -> {
-                    if (value instanceof Fields fields) {
-                        details.put(name, fields.values());
-                    } else {
-                        details.put(name, value);
-                    }
-                });
-        return details;
-    }
+private static Track leaderTrack(Fields what) {
+return new Track(LEADERSHIP_GROUP, what.text("node"));
+}
 
-    /// Writes the operation counts of each active second, and zeros when activity stops.
+/// Writes the operation counts of each active second, and zeros when activity stops.
     private void flushOperationCounts(long now) {
         while (now / NANOS_PER_SECOND > currentSecond) {
             if (operationCounts.isEmpty()) {

@@ -115,12 +115,11 @@ final class PrometheusExport {
     private void collectMetrics(Fields results) {
         var labels = new LinkedHashMap<String, String>();
         labels.put("scenario", results.text("scenario"));
-        if (results.values().containsKey("cells")) {
-            results.list("cells").stream()
-                    .map(Fields.class::cast)
-                    .filter(cell -> !cell.values().containsKey("skipped"))
+        if (results.has("cells")) {
+            results.objects("cells").stream()
+                    .filter(cell -> !cell.has("skipped"))
                     .forEach(cell -> collectCellMetrics(cell, labels));
-        } else if (results.values().containsKey("groups")) {
+        } else if (results.has("groups")) {
             var runs = results.fields("runs");
             addRunCounts(
                     labels,
@@ -221,7 +220,7 @@ final class PrometheusExport {
         var known = Metric.all().stream().filter(it -> it.key().equals(metric)).findFirst();
         var help = known.map(Metric::description).orElse("a custom metric");
         var name = CONVENTIONAL_NAMES.getOrDefault(metric, sanitiseName(metric));
-        if (!found.values().containsKey("n")) {
+        if (!found.has("n")) {
             boolean counts = known.filter(it -> it.family() == Metric.Family.COUNT).isPresent();
             boolean isOfNothing = Long.valueOf(0).equals(found.values().get("of"));
             if (!isOfNothing) {

@@ -1,5 +1,9 @@
 package io.faultline.scenario.export;
 
+import io.faultline.scenario.campaign.Fields;
+import java.util.HashMap;
+import io.faultline.report.json.RecordJson;
+import io.faultline.report.json.JsonObject;
 import io.faultline.report.json.Json;
 
 import tools.jackson.core.JsonGenerator;
@@ -22,21 +26,17 @@ final class TraceEventWriter implements AutoCloseable {
 
     private final JsonGenerator json;
     private final Map<String, Integer> processIdByGroup = new LinkedHashMap<>();
-    private final Map<Track, State> stateByTrack = new LinkedHashMap<>();
+    private final Map<Track, Ids> idsByTrack = new LinkedHashMap<>();
+private final Map<Track, Slice> openSlices = new HashMap<>(); // looked up, never iterated
 
     /// One row of the timeline.
     record Track(String group, String name) {}
 
     /// @param processId the id of the track's group
     /// @param threadId the track's id, unique across groups
-    /// @param openSlice the slice in progress, if any
-    private record State(int processId, int threadId, Optional<Slice> openSlice) {
-        State withOpenSlice(Optional<Slice> other) {
-            return new State(processId, threadId, other);
-        }
-    }
+    private record Ids(int processId, int threadId) {}
 
-    /// A slice that has begun.
+/// A slice that has begun.
     private record Slice(String name, long startNanos, Map<String, Object> details) {}
 
     TraceEventWriter(OutputStream out) {
@@ -48,118 +48,95 @@ final class TraceEventWriter implements AutoCloseable {
 
     /// Adds a track at this position, even if it stays empty.
     void declareTrack(Track track) {
-        findOrCreateState(track);
+        findOrCreateIds(track);
     }
 
-    /// Ends the track's open slice, and begins a new one.
+    void beginSlice(Track track, String slice, long nanos) {
+beginSlice(track, slice, nanos, Map.of());
+}
+
+/// Ends the track's open slice, and begins a new one.
     void beginSlice(Track track, String slice, long nanos, Map<String, Object> details) {
+        declareTrack(track);
         endSlice(track, nanos);
-        stateByTrack.put(
-                track,
-                findOrCreateState(track)
-                        .withOpenSlice(Optional.of(new Slice(slice, nanos, details))));
+        openSlices.put(track, new Slice(slice, nanos, details));
     }
 
     /// Ends and writes the track's open slice, if there is one.
     void endSlice(Track track, long nanos) {
-        if (hasOpenSlice(track)) {
-            var state = stateByTrack.get(track);
-            var slice = state.openSlice().orElseThrow();
-            beginEvent("X", track, slice.name(), slice.startNanos());
-            json.writeNumberProperty("dur", toMicros(nanos - slice.startNanos()));
-            writeDetails(slice.details());
-            json.writeEndObject();
-            stateByTrack.put(track, state.withOpenSlice(Optional.empty()));
+        var slice = openSlices.remove(track);
+        if (slice != null) {
+            var event = event("X", track, slice.name(), slice.startNanos());
+            write(event.with("dur", toMicros(nanos - slice.startNanos())), slice.details());
         }
     }
 
     boolean hasOpenSlice(Track track) {
-        return stateByTrack.containsKey(track) && stateByTrack.get(track).openSlice().isPresent();
+        return openSlices.containsKey(track);
     }
 
     /// Marks an instant.
     void markInstant(Track track, String name, long nanos, Map<String, Object> details) {
-        beginEvent("i", track, name, nanos);
-        json.writeStringProperty("s", "t");
-        writeDetails(details);
-        json.writeEndObject();
+        write(event("i", track, name, nanos).with("s", "t"), details);
     }
 
     /// Sets the values of a counter track from a time on.
     void writeCounters(Track track, long nanos, Map<String, Long> values) {
-        beginEvent("C", track, track.name(), nanos);
-        writeDetails(new LinkedHashMap<>(values));
-        json.writeEndObject();
+        write(event("C", track, track.name(), nanos), values);
     }
 
-    private void beginEvent(String phase, Track track, String name, long nanos) {
-        var state = findOrCreateState(track);
-        json.writeStartObject();
-        json.writeStringProperty("ph", phase);
-        json.writeStringProperty("name", name);
-        json.writeStringProperty("cat", track.group());
-        json.writeNumberProperty("pid", state.processId());
-        json.writeNumberProperty("tid", state.threadId());
-        json.writeNumberProperty("ts", toMicros(nanos));
+    private JsonObject event(String phase, Track track, String name, long nanos) {
+        var ids = findOrCreateIds(track);
+        return new JsonObject().with("ph", phase).with("name", name).with("cat", track.group())
+            .with("pid", ids.processId()).with("tid", ids.threadId()).with("ts", toMicros(nanos));
     }
 
-    /// The unit of the format is a microsecond.
+/// The unit of the format is a microsecond.
     private static BigDecimal toMicros(long nanos) {
         return BigDecimal.valueOf(nanos, NANO_DIGITS);
     }
 
-    private void writeDetails(Map<String, Object> details) {
-        if (!details.isEmpty()) {
-            json.writeObjectPropertyStart("args");
-            details.forEach((name, value) -> {
-                if (value instanceof Long number) {
-                    json.writeNumberProperty(name, number);
-                } else {
-                    json.writeStringProperty(name, value.toString());
-                }
-            });
-            json.writeEndObject();
-        }
+    private void write(JsonObject event, Map<String, ?> details) {
+        var arguments = new JsonObject();
+        details.forEach((name, value) -> arguments.with(name, argument(value)));
+        RecordJson.value(json, details.isEmpty() ? event : event.with("args", arguments));
     }
 
-    private State findOrCreateState(Track track) {
-        var known = stateByTrack.get(track);
+    private static Object argument(Object value) {
+return switch (value) {
+case Long number -> number;
+case Fields(var members) -> members.toString();
+default -> value.toString();
+};
+}
+
+private Ids findOrCreateIds(Track track) {
+        var known = idsByTrack.get(track);
         if (known != null) {
             return known;
         }
         int process = processIdByGroup.getOrDefault(track.group(), processIdByGroup.size() + 1);
         if (processIdByGroup.putIfAbsent(track.group(), process) == null) {
-            writeNameMetadata("process", process, process, track.group(), process);
+            writeNameAndPosition("process", new Ids(process, process), track.group());
         }
-        int thread = FIRST_THREAD_ID + stateByTrack.size();
-        writeNameMetadata("thread", process, thread, track.name(), thread);
-        var state = new State(process, thread, Optional.empty());
-        stateByTrack.put(track, state);
-        return state;
+        var ids = new Ids(process, FIRST_THREAD_ID + idsByTrack.size());
+        writeNameAndPosition("thread", ids, track.name());
+        idsByTrack.put(track, ids);
+        return ids;
     }
 
-    private void writeNameMetadata(
-            String what, int process, int thread, String name, int position) {
-        for (var property : List.of("name", "sort_index")) {
-            json.writeStartObject();
-            json.writeStringProperty("ph", "M");
-            json.writeStringProperty("name", what + "_" + property);
-            json.writeNumberProperty("pid", process);
-            json.writeNumberProperty("tid", thread);
-            json.writeObjectPropertyStart("args");
-            if (property.equals("name")) {
-                json.writeStringProperty(property, name);
-            } else {
-                json.writeNumberProperty(property, position);
-            }
-            json.writeEndObject();
-            json.writeEndObject();
-        }
+    private void writeNameAndPosition(String what, Ids ids, String name) {
+        write(metadata(what + "_name", ids), Map.of("name", name));
+        write(metadata(what + "_sort_index", ids), Map.of("sort_index", (long) ids.threadId()));
     }
 
-    /// Ends all open slices at the end of the run.
+    private static JsonObject metadata(String name, Ids ids) {
+        return new JsonObject().with("ph", "M").with("name", name).with("pid", ids.processId()).with("tid", ids.threadId());
+    }
+
+/// Ends all open slices at the end of the run.
     void endOpenSlices(long nanos) {
-        new ArrayList<>(stateByTrack.keySet()).forEach(track -> endSlice(track, nanos));
+        idsByTrack.keySet().forEach(track -> endSlice(track, nanos));
     }
 
     @Override

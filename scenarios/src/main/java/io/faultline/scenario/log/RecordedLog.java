@@ -1,5 +1,6 @@
 package io.faultline.scenario.log;
 
+import java.util.function.ObjLongConsumer;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
@@ -35,7 +36,8 @@ public final class RecordedLog {
 
     private final Path eventsFile;
 
-    private RecordedLog(Path eventsFile) {
+    /// @param eventsFile compressed if its name ends with `.gz`
+public RecordedLog(Path eventsFile) {
         this.eventsFile = eventsFile;
     }
 
@@ -48,10 +50,21 @@ public final class RecordedLog {
                 .map(RecordedLog::new);
     }
 
-    /// @throws DamagedResults if the file cannot be read as events
+    public Path file() {
+return eventsFile;
+}
+
+/// @throws DamagedResults if the file cannot be read as events
     public void forEachLine(Consumer<HostLine> reader) throws IOException {
         var log = new MergedLog(reader);
-        try (var stored = Files.newInputStream(eventsFile);
+forEachStoredLine((line, number) -> parseEvent(number, line).ifPresent(log::addEntry));
+}
+
+/// Passes each line of the file with its number.
+///
+/// @throws DamagedResults if the file cannot be decompressed
+public void forEachStoredLine(ObjLongConsumer<String> reader) throws IOException {
+try (var stored = Files.newInputStream(eventsFile);
                 var bytes =
                         eventsFile.toString().endsWith(".gz")
                                 ? new GZIPInputStream(stored, 1 << 16)
@@ -60,33 +73,37 @@ public final class RecordedLog {
                         new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8))) {
             long number = 1;
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                parseEvent(number++, line).ifPresent(log::addEntry);
+                reader.accept(line, number++);
             }
         } catch (EOFException | ZipException _) {
             throw new DamagedResults(eventsFile, "it cannot be decompressed");
         }
     }
 
-    /// Stored events have no index and no cause.
-    private Optional<Trace.Entry> parseEvent(long number, String line) {
-        try {
-            var event = Fields.read(line);
-            return Optional.ofNullable(EVENT_TYPES.get(event.text("kind")))
-                    .map(kind ->
-                            new Trace.Entry(
-                                    0,
-                                    new SimTime(event.number("t")),
-                                    event.text("actor"),
-                                    (Observation)
-                                            expandAbbreviations(event.fields("what"), kind)
-                                                    .as(kind),
-                                    Trace.NO_CAUSE));
-        } catch (IllegalArgumentException _) {
-            throw new DamagedResults(eventsFile, "line " + number + " is not an event");
+    public DamagedResults notAnEvent(long lineNumber) {
+return new DamagedResults(eventsFile, "line " + lineNumber + " is not an event");
+}
+
+private Optional<Trace.Entry> parseEvent(long number, String line) {
+try {
+return toEntry(Fields.read(line));
+} catch (IllegalArgumentException _) {
+throw notAnEvent(number);
+}
+}
+
+/// Stored events have no index and no cause.
+    private static Optional<Trace.Entry> toEntry(Fields event) {
+        var kind = EVENT_TYPES.get(event.text("kind"));
+        if (kind == null) {
+            return Optional.empty();
         }
+        var time = new SimTime(event.number("t"));
+        var what = (Observation) expandAbbreviations(event.fields("what"), kind).as(kind);
+        return Optional.of(new Trace.Entry(0, time, event.text("actor"), what, Trace.NO_CAUSE));
     }
 
-    /// Undoes the stored form: keys are in kebab case, a node is written as its name, and
+/// Undoes the stored form: keys are in kebab case, a node is written as its name, and
     /// `occurrence` is omitted when it is 1.
     private static Fields expandAbbreviations(Fields what, Class<? extends Record> kind) {
         var values = new LinkedHashMap<>(what.values());

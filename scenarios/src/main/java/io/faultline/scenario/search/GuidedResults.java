@@ -131,6 +131,6 @@ public record GuidedResults(
                 .with("features", featuresCoveredAfter(Long.MAX_VALUE))
                 .with("growth", growth)
                 .with("effects", calls.effects())
-                .with("calls", Optional.of(calls.rows()).filter(it -> !it.isEmpty()));
+                .withUnlessEmpty("calls", calls.rows());
     }
 }

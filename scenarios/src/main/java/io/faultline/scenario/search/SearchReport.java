@@ -308,15 +308,10 @@ public record SearchReport(
                         .with("vacuous", summary.vacuous())
                         .with("madeTwice", summary.twice())
                         .with("notRepeatable", summary.runCount(RunRecord.NOT_REPEATABLE));
-        var json =
-                new JsonObject()
-                        .with("schemaVersion", SCHEMA_VERSION)
+        return new JsonObject().with("schemaVersion", SCHEMA_VERSION)
                         .with("version", version)
-                        .with(
-                                "servers",
-                                Optional.of(servers().stream().map(SearchReport::toJson).toList())
-                                        .filter(it -> !it.isEmpty()))
-                        .with("scenario", plan.scenario().name())
+                        .withUnlessEmpty("servers", servers().stream().map(SearchReport::toJson).toList())
+.with("scenario", plan.scenario().name())
                         .with("seeds", plan.seeds().toString())
                         .with("ended", ending)
                         .with("status", conclusion().status())
@@ -333,12 +328,9 @@ public record SearchReport(
                                 "found",
                                 unexpectedFindings().stream()
                                         .map(it -> json(it.getKey(), it.getValue())))
-                        .with(
-                                "uncounted",
-                                Optional.of(uncounted.stream().map(this::json).toList())
-                                        .filter(it -> !it.isEmpty()))
-                        .with("assertions", summary.assertions().toJson())
-                        .with(
+                        .withUnlessEmpty("uncounted", uncounted.stream().map(this::json).toList())
+.withUnlessEmpty("assertions", summary.assertions().toJson())
+.with(
                                 "failureProbability",
                                 failureProbability()
                                         .map(it ->
@@ -352,8 +344,7 @@ public record SearchReport(
                                 "partialMetrics",
                                 Optional.of(summary.metrics().partial())
                                         .filter(it -> !it.isEmpty()))
-                        .with("withoutFaults", baseline.map(SearchReport::json));
-        return guided.map(it -> json.with("guided", it.json())).orElse(json).toIndentedJson();
+                        .with("withoutFaults", baseline.map(SearchReport::json)).with("guided", guided.map(GuidedResults::json)).toIndentedJson();
     }
 
     private JsonObject coverageJson() {
@@ -382,9 +373,7 @@ public record SearchReport(
     private JsonObject json(String name, SearchSummary.Group group) {
         var smallest = Optional.ofNullable(shrunk.get(name));
         var cause = Optional.ofNullable(causes.get(name));
-        var json =
-                new JsonObject()
-                        .with("signature", cause.map(Cause::signature).orElse(name))
+        return new JsonObject().with("signature", cause.map(Cause::signature).orElse(name))
                         .with("logLine", cause.flatMap(Cause::line))
                         .with("count", group.count())
                         .with("exitCode", group.exitCode())
@@ -395,8 +384,7 @@ public record SearchReport(
                         .with("findings", group.findings())
                         .with("replay", replayCommand(group.seed()))
                         .with("shrunk", smallest.map(_ -> file(group.seed())))
-                        .with("needed", smallest.map(ShrinkReport::line));
-        return guided.isEmpty() ? json : json.with("scenario", GuidedScenarios.file(group.seed()));
+                        .with("needed", smallest.map(ShrinkReport::line)).with("scenario", guided.map(_ -> GuidedScenarios.file(group.seed())));
     }
 
     private JsonObject json(String name, SearchSummary.Seen seen) {

@@ -48,8 +48,7 @@ public record RunFailure(Answer answer, List<String> checks, boolean isError) {
         var answer = StoredRuns.parseAnswer(result.text("verdict"));
         return new RunFailure(
                 answer,
-                result.list("judgements").stream()
-                        .map(Fields.class::cast)
+                result.objects("judgements").stream()
                         .filter(it -> StoredRuns.parseAnswer(it.text("answer")) == answer)
                         .map(it -> it.text("name"))
                         .toList(),

@@ -222,10 +222,10 @@ public final class StoredRuns {
             return readCampaignLog(file, file, statistics, wanted);
         }
         var fields = readJsonFields(file);
-        if (fields.values().containsKey("cells")) {
+        if (fields.has("cells")) {
             return readSweepJson(file, file, wanted);
         }
-        if (fields.values().containsKey("groups")) {
+        if (fields.has("groups")) {
             throw ScenarioException.missing(
                     file.toString(),
                     "contains only a summary; the individual runs are in "
@@ -253,8 +253,7 @@ public final class StoredRuns {
             var answer = parseAnswer(fields.text("verdict"));
             var findings = new LinkedHashMap<String, String>();
             var guilty = new ArrayList<String>();
-            for (var item : fields.list("judgements")) {
-                var judgement = (Fields) item;
+            for (var judgement : fields.objects("judgements")) {
                 if (!judgement.flag("passed")) {
                     findings.put(judgement.text("name"), judgement.text("finding"));
                 }
@@ -402,10 +401,9 @@ public final class StoredRuns {
         try {
             runs.scenarioName = fields.text("scenario");
             runs.versionStamp = VersionStamp.parse(fields.text("version"));
-            for (var item : fields.list("cells")) {
-                var cell = (Fields) item;
-                if (!cell.values().containsKey("skipped")) {
-                    var rows = cell.list("runs").stream().map(run -> runs.toRow((Fields) run));
+            for (var cell : fields.objects("cells")) {
+                if (!cell.has("skipped")) {
+                    var rows = cell.objects("runs").stream().map(runs::toRow);
                     int number = (int) cell.number("cell");
                     runs.cells.add(new Cell(number, settingValues(cell), "", rows.toList()));
                 }
@@ -528,8 +526,7 @@ public final class StoredRuns {
             return RunRecord.gravity(stored) < 0 ? RunRecord.BROKEN_DOWN : stored;
         }
         int code = answer == Answer.HELD ? Verdict.ALL_HELD : Verdict.INCONCLUSIVE;
-        for (var item : result.list("judgements")) {
-            var judgement = (Fields) item;
+        for (var judgement : result.objects("judgements")) {
             if (parseAnswer(judgement.text("answer")) == Answer.VIOLATED) {
                 var concern = Concern.valueOf(judgement.text("concern").toUpperCase(Locale.ROOT));
                 code = RunRecord.worse(code, Verdict.exitCodeOf(concern));

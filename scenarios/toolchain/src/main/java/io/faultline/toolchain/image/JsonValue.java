@@ -31,7 +31,7 @@ final class JsonValue {
     static JsonValue parse(byte[] text, String document) {
         try (var parser = Json.parser(text)) {
             if (parser.nextToken() != null) {
-                var value = readValue(parser);
+                var value = Json.read(parser, members -> members, null);
                 if (parser.nextToken() == null) {
                     return new JsonValue(value, document, "the content");
                 }
@@ -40,31 +40,6 @@ final class JsonValue {
             // Its message quotes the document.
         }
         throw ImageException.damaged("%s is not valid JSON", document);
-    }
-
-    private static Object readValue(JsonParser parser) {
-        return switch (parser.currentToken()) {
-            case START_OBJECT -> {
-                var members = new LinkedHashMap<String, Object>();
-                while (parser.nextToken() != JsonToken.END_OBJECT) {
-                    var key = parser.currentName();
-                    parser.nextToken();
-                    members.put(key, readValue(parser));
-                }
-                yield members;
-            }
-            case START_ARRAY -> {
-                var items = new ArrayList<>();
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    items.add(readValue(parser));
-                }
-                yield items;
-            }
-            case VALUE_STRING -> parser.getString();
-            case VALUE_NUMBER_INT -> parser.getNumberValue();
-            case VALUE_NULL -> null;
-            default -> parser.currentToken();
-        };
     }
 
     boolean isPresent() {
@@ -108,7 +83,7 @@ final class JsonValue {
     Optional<Long> number() {
         return switch (value) {
             case null -> Optional.empty();
-            case Integer number -> Optional.of(number.longValue());
+            
             case Long number -> Optional.of(number);
             default -> throw typeError("a 64-bit integer");
         };
