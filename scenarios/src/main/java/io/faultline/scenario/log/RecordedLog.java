@@ -34,7 +34,10 @@ public final class RecordedLog {
     private static final Map<String, Class<? extends Record>> EVENT_TYPES =
             MergedLog.LOGGED_KINDS.stream().collect(Collectors.toMap(Kind::name, kind -> kind));
 
-    private final Path eventsFile;
+    /// The values of fields that an event omits, or that earlier releases did not store.
+private static final Map<String, Object> DEFAULTS = Map.of("occurrence", 1L, "direction", "", "scope", "unknown", "hosts", List.of(), "strength", "unrated", "requested", false, "completed", false, "unhealthy", "", "startError", "");
+
+private final Path eventsFile;
 
     /// @param eventsFile compressed if its name ends with `.gz`
 public RecordedLog(Path eventsFile) {
@@ -104,7 +107,7 @@ throw notAnEvent(number);
     }
 
 /// Undoes the stored form: keys are in kebab case, a node is written as its name, and
-    /// `occurrence` is omitted when it is 1.
+    /// some fields may be absent.
     private static Fields expandAbbreviations(Fields what, Class<? extends Record> kind) {
         var values = new LinkedHashMap<>(what.values());
         for (var component : kind.getRecordComponents()) {
@@ -114,7 +117,7 @@ throw notAnEvent(number);
             values.computeIfPresent(
                     key, (_, name) -> new Fields(new LinkedHashMap<>(Map.of("name", name))));
         }
-        values.putIfAbsent("occurrence", 1L);
+        DEFAULTS.forEach(values::putIfAbsent);
         return new Fields(values);
     }
 }
