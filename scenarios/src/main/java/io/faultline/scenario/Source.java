@@ -3,8 +3,8 @@ package io.faultline.scenario;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
-import io.faultline.toolchain.InvalidTextException;
-import io.faultline.toolchain.TextFile;
+import io.faultline.toolchain.text.InvalidTextException;
+import io.faultline.toolchain.text.TextFile;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

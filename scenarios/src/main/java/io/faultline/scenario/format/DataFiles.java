@@ -1,7 +1,7 @@
 package io.faultline.scenario.format;
 
-import io.faultline.toolchain.InvalidTextException;
-import io.faultline.toolchain.TextFile;
+import io.faultline.toolchain.text.InvalidTextException;
+import io.faultline.toolchain.text.TextFile;
 
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -1,6 +1,6 @@
 package io.faultline.scenario.init;
 
-import io.faultline.toolchain.TextFile;
+import io.faultline.toolchain.text.TextFile;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.faultline.scenario.init;
 
 import io.faultline.model.RecordCopier;
 import io.faultline.toolchain.ProjectModule;
-import io.faultline.toolchain.TextFile;
+import io.faultline.toolchain.text.TextFile;
 
 import java.io.IOException;
 import java.nio.file.Files;

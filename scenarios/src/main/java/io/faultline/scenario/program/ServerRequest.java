@@ -3,7 +3,7 @@ package io.faultline.scenario.program;
 import io.faultline.scenario.service.NativeServer;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
-import io.faultline.toolchain.TextFile;
+import io.faultline.toolchain.text.TextFile;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
 package io.faultline.toolchain;
 
+import io.faultline.toolchain.text.InvalidTextException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

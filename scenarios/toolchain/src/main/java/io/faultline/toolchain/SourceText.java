@@ -1,5 +1,8 @@
 package io.faultline.toolchain;
 
+import io.faultline.toolchain.text.InvalidTextException;
+import io.faultline.toolchain.text.TextFile;
+
 import java.nio.file.Path;
 
 import javax.tools.SimpleJavaFileObject;

@@ -1,4 +1,4 @@
-package io.faultline.toolchain;
+package io.faultline.toolchain.text;
 
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.input.BOMInputStream;

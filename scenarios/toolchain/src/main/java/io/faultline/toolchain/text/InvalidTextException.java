@@ -1,4 +1,4 @@
-package io.faultline.toolchain;
+package io.faultline.toolchain.text;
 
 import java.io.Serial;
 import java.nio.charset.Charset;

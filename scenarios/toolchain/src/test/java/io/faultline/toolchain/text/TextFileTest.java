@@ -1,4 +1,4 @@
-package io.faultline.toolchain;
+package io.faultline.toolchain.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
