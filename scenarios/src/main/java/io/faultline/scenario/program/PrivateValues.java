@@ -147,6 +147,12 @@ public final class PrivateValues {
         return Reference.parse(text).filter(it -> find(it).isEmpty()).isPresent();
     }
 
+    /// The values to which the settings of a program refer.
+    public static Stream<String> valuesOf(ProgramSettings settings) {
+        return textsIn(settings)
+                .flatMap(it -> Reference.parse(it).flatMap(PrivateValues::find).stream());
+    }
+
     /// Whether a text is the value of a reference.
     static boolean isValue(String text) {
         return KNOWN.containsValue(text);

@@ -55,7 +55,7 @@ class SecretsTest {
             compose: compose.yaml
             programs:
               app:
-                command: [sh, -c, 'v=$$F$$G$$(cat local.json); echo got $${#v}; exec sleep 99']
+                command: [sh, -c, 'v=$$F$$G$$(cat local.json); echo got $${#v}; sleep 0.6; echo $$F > app.conf; exec sleep 99']
                 environment: { F: "private:current:OF_CI", G: "private:current:G@app.vars" }
               job:
                 main: Job.java
