@@ -206,7 +206,15 @@ final class AllowedCalls {
                     Escape.EXIT,
                     Set.of("System.exit", "Runtime.exit", "Runtime.halt"),
                     Escape.UNKNOWN,
-                    Set.of("Runtime.freeMemory", "Runtime.totalMemory"));
+                    Set.of(
+                            "Runtime.freeMemory",
+                            "Runtime.totalMemory",
+                            "System.setProperty",
+                            "System.setProperties",
+                            "System.clearProperty",
+                            "System.getProperties",
+                            "Locale.setDefault",
+                            "TimeZone.setDefault"));
 
     private AllowedCalls() {}
 

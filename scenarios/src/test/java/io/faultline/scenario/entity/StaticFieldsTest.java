@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -135,5 +136,18 @@ class StaticFieldsTest {
         assertThatThrownBy(EntityRuns.scenario(Averaging.class, 1)::scenario)
                 .hasMessageContaining("Averaging.MEAN counts as mutable, because Mean.");
         assertThatCode(EntityRuns.scenario(Logging.class, 1)::scenario).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "System.setProperty(\"a\", \"b\")",
+                "System.getProperties().put(1, 2)",
+                "Locale.setDefault(Locale.ROOT)"
+            })
+    void theStaticStateOfTheJdkCannotBeChanged(String call) {
+        assertThatThrownBy(() -> load("{ void change() { " + call + "; } }"))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining(call.substring(0, call.indexOf('(')));
     }
 }
