@@ -50,7 +50,7 @@ class FailureTraceTest {
         assertThat(run.brief(FaultInjected.class))
                 .containsExactly(
                         "1000 FaultInjected 0 failure-trace FailureTrace[2 outages of 2 nodes]"
-                                + " [P1, P2]");
+                                + " [P1, P2]  HOSTS [n2, n1] SIGNIFICANT");
     }
 
     @Test
@@ -102,7 +102,7 @@ class FailureTraceTest {
         assertThat(run.brief(FaultInjected.class))
                 .containsExactly(
                         "0 FaultInjected 0 failure-trace FailureTrace[1 outages of 1 nodes, 1 of no"
-                                + " length left out] [P2]");
+                                + " length left out] [P2]  HOSTS [n2] SIGNIFICANT");
     }
 
     @Test
