@@ -18,7 +18,6 @@ import io.faultline.report.verdict.Judgement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 
 /// `result.json`: everything about a run but its trace, for machines.
@@ -38,7 +37,7 @@ public record JsonResult() implements Report {
     private static JsonObject json(Result result) {
         var verdict = result.verdict();
         var outcome = result.outcome();
-var failures = ThreadFailure.in(result.trace()).stream();
+        var failures = ThreadFailure.in(result.trace()).stream();
         return new JsonObject()
                 .with("schemaVersion", SCHEMA_VERSION)
                 .with("version", result.version())
@@ -73,8 +72,8 @@ var failures = ThreadFailure.in(result.trace()).stream();
                 .with("findings", result.findings().stream().map(JsonResult::json))
                 .with("found", result.found().stream().map(JsonResult::json))
                 .withUnlessEmpty("threadFailures", failures.map(ThreadFailure::toJson).toList())
-.withUnlessEmpty("evidence", result.evidence())
-.with("metrics", measurements(result.measurements()));
+                .withUnlessEmpty("evidence", result.evidence())
+                .with("metrics", measurements(result.measurements()));
     }
 
     private static JsonObject json(Phases phases) {

@@ -1,16 +1,12 @@
 package io.faultline.report.chart;
 
-import java.util.function.Function;
-import java.util.stream.Stream;
-import io.faultline.report.json.JsonObject;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.Location;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.ElectionObserved;
 import io.faultline.report.Result;
-
-import tools.jackson.core.JsonGenerator;
+import io.faultline.report.json.JsonObject;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The data behind a report's cluster diagram: the location of every node, and its state at each
 /// instant of a run. Each box of the diagram (a spot) holds one node or, in a large system, the
@@ -119,21 +117,27 @@ public record ClusterMap(
         return last;
     }
 
-    /// A JSON object: `looks`, each a tone and a text; `spots`, each a list of times and
-    /// indexes of looks; `telling`, a time or -1; `charge` and `cuts`, lists of times and texts,
-    /// the latter with the sides of all spots and the blocked directions.
+    /// A JSON object: `looks`, each a tone and a text; `spots`, each a list of times and indexes of
+    /// looks; `telling`, a time or -1; `charge` and `cuts`, lists of times and texts, the latter
+    /// with the sides of all spots and the blocked directions.
     JsonObject toJson() {
         var looks = new LinkedHashMap<Look, Integer>();
         var states = new ArrayList<List<Object>>();
         for (var spot : spots) {
-            states.add(timed(spot.stateChanges(), look -> List.of(looks.computeIfAbsent(look, _ -> looks.size()))));
+            states.add(
+                    timed(
+                            spot.stateChanges(),
+                            look -> List.of(looks.computeIfAbsent(look, _ -> looks.size()))));
         }
         return new JsonObject()
-            .with("spots", states)
-            .with("looks", looks.keySet().stream().flatMap(it -> Stream.of(cssClass(it.tone()), it.text())))
-            .with("charge", timed(controllerChanges, List::of))
-            .with("telling", worstMoment.map(SimTime::nanos).orElse(-1L))
-            .with("cuts", timed(connectivityChanges, ClusterMap::texts));
+                .with("spots", states)
+                .with(
+                        "looks",
+                        looks.keySet().stream()
+                                .flatMap(it -> Stream.of(cssClass(it.tone()), it.text())))
+                .with("charge", timed(controllerChanges, List::of))
+                .with("telling", worstMoment.map(SimTime::nanos).orElse(-1L))
+                .with("cuts", timed(connectivityChanges, ClusterMap::texts));
     }
 
     /// The time of each change, followed by the items of its value.
@@ -147,10 +151,13 @@ public record ClusterMap(
     }
 
     private static List<String> texts(Cut cut) {
-        return List.of(cut.sentence(), String.join(",", cut.sideLabels()), String.join(" ", cut.blockedDirections()));
+        return List.of(
+                cut.sentence(),
+                String.join(",", cut.sideLabels()),
+                String.join(" ", cut.blockedDirections()));
     }
 
-/// The CSS class of a tone.
+    /// The CSS class of a tone.
     public static String cssClass(Tone tone) {
         return "is-" + tone.name().toLowerCase(Locale.ROOT);
     }

@@ -1,9 +1,6 @@
 package io.faultline.report.chart;
 
-import java.util.stream.Stream;
-import io.faultline.report.json.JsonObject;
 import io.faultline.kernel.Trace;
-import io.faultline.model.Kind;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.observation.Observed.PartitionDown;
@@ -11,8 +8,7 @@ import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.observation.Sentence.Topic;
 import io.faultline.report.Narration;
-
-import tools.jackson.core.JsonGenerator;
+import io.faultline.report.json.JsonObject;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Encodes a run's narrated events compactly for the event list of the HTML report. Each event is
 /// stored as the index of a sentence template plus the numbers that fill the template.
@@ -192,10 +189,13 @@ final class EventListEncoder {
     JsonObject toJson() {
         var log = new Log();
         return new JsonObject()
-            .with("topics", List.of(Topic.values()))
-            .with("sentences", sentences.stream().flatMap(it -> Stream.of(it.topic, it.text)))
-            .with("actors", log.actorIndexByName.keySet())
-            .with("log", log.lines.toString())
-            .with("leftOut", omittedByTemplate().entrySet().stream().flatMap(it -> Stream.of(it.getValue(), it.getKey())));
+                .with("topics", List.of(Topic.values()))
+                .with("sentences", sentences.stream().flatMap(it -> Stream.of(it.topic, it.text)))
+                .with("actors", log.actorIndexByName.keySet())
+                .with("log", log.lines.toString())
+                .with(
+                        "leftOut",
+                        omittedByTemplate().entrySet().stream()
+                                .flatMap(it -> Stream.of(it.getValue(), it.getKey())));
     }
 }

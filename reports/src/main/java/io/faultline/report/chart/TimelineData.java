@@ -1,24 +1,19 @@
 package io.faultline.report.chart;
 
-import io.faultline.report.diagnosis.Finding;
-import java.util.Collections;
-import java.util.Arrays;
-import java.util.ArrayList;
-import io.faultline.report.json.JsonObject;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.cluster.Domain;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.report.Phases;
 import io.faultline.report.Result;
-import io.faultline.report.json.Json;
+import io.faultline.report.diagnosis.Finding;
+import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Ranks;
 import io.faultline.report.verdict.Answer;
 
-import tools.jackson.core.JsonGenerator;
-
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +53,7 @@ public final class TimelineData {
     private TimelineData(Result result) {
         this.result = result;
         this.end = result.outcome().clock();
-        
+
         this.recoveries =
                 Recoveries.of(result).episodes().stream()
                         .collect(
@@ -91,7 +86,10 @@ public final class TimelineData {
         addViolations();
         addQuorumLanes(health);
         addPauses(health);
-        addLaneIfNotEmpty("belief", "circuit breakers", OpenBreakers.of(trace, end),
+        addLaneIfNotEmpty(
+                "belief",
+                "circuit breakers",
+                OpenBreakers.of(trace, end),
                 it -> new Piece(Ink.FAILED, it.from(), it.to(), "open", it.tooltip()));
         return new JsonObject()
                 .with("end", end)
@@ -99,20 +97,26 @@ public final class TimelineData {
                 .with("inks", Stream.of(Ink.values()).map(Ink::cssName))
                 .with("lanes", lanes)
                 .with("rows", rows(ShardGroup.of(health.rows(), end)))
-                .with("findings", result.findings().stream().limit(MAX_FINDINGS).map(TimelineData::finding))
+                .with(
+                        "findings",
+                        result.findings().stream().limit(MAX_FINDINGS).map(TimelineData::finding))
                 .with("rates", rates(ClientTimeSeries.of(trace, end)))
                 .with("cluster", cluster.map(ClusterMap::toJson))
                 .with("events", new EventListEncoder(trace).toJson());
     }
 
     private Stream<JsonObject> rows(List<ShardGroup> groups) {
-        int troubled = groups.stream().filter(TimelineData::isGroupWithIncidents).mapToInt(group -> group.members().size()).sum();
+        int troubled =
+                groups.stream()
+                        .filter(TimelineData::isGroupWithIncidents)
+                        .mapToInt(group -> group.members().size())
+                        .sum();
         boolean isExpandable = troubled <= MAX_EXPANDABLE_SHARDS;
         var kinds = Domains.of(result).kinds();
         return groups.stream().map(it -> row(it, kinds, isExpandable && isGroupWithIncidents(it)));
     }
 
-private static boolean isGroupWithIncidents(ShardGroup group) {
+    private static boolean isGroupWithIncidents(ShardGroup group) {
         var first = group.members().getFirst();
         return !group.isSingleton() && !(first.beliefs().isEmpty() && first.downs().isEmpty());
     }
@@ -128,7 +132,6 @@ private static boolean isGroupWithIncidents(ShardGroup group) {
         lanes.add(new JsonObject().with("kind", kind).with("name", name).with("bars", bars));
     }
 
-
     private <T> void addLaneIfNotEmpty(
             String kind, String name, List<T> all, Function<T, Piece> piece) {
         if (!all.isEmpty()) {
@@ -136,12 +139,13 @@ private static boolean isGroupWithIncidents(ShardGroup group) {
         }
     }
 
-    private static void addBar(List<Object> bars, Ink ink, SimTime from, SimTime to, Object... more) {
+    private static void addBar(
+            List<Object> bars, Ink ink, SimTime from, SimTime to, Object... more) {
         Collections.addAll(bars, ink.ordinal(), from.nanos(), to.nanos() - from.nanos());
         Collections.addAll(bars, more);
     }
 
-private void addPhases(Phases phases) {
+    private void addPhases(Phases phases) {
         addLane(
                 "phases",
                 "phase",
@@ -313,18 +317,28 @@ private void addPhases(Phases phases) {
     }
 
     private JsonObject row(ShardGroup group, List<Domain> kinds, boolean withMembers) {
-        var place = kinds.stream().map(group.location()::in).filter(name -> !name.isEmpty()).toList();
-        var row = new JsonObject().with("name", group.name()).with("place", String.join(" · ", place));
+        var place =
+                kinds.stream().map(group.location()::in).filter(name -> !name.isEmpty()).toList();
+        var row =
+                new JsonObject()
+                        .with("name", group.name())
+                        .with("place", String.join(" · ", place));
         if (group.isSingleton()) {
             return row.with("bars", bars(group.members().getFirst()));
         }
         var who = Ranks.inWords(group.members().stream().map(Health.Row::partition).toList());
         row.with("story", group.summary())
-           .with("size", group.members().size())
-           .with("who", who.length() <= MAX_TEXT_LENGTH ? who : who.substring(0, who.lastIndexOf(' ', MAX_TEXT_LENGTH)) + " …")
-           .with("bars", bars(group));
+                .with("size", group.members().size())
+                .with(
+                        "who",
+                        who.length() <= MAX_TEXT_LENGTH
+                                ? who
+                                : who.substring(0, who.lastIndexOf(' ', MAX_TEXT_LENGTH)) + " …")
+                .with("bars", bars(group));
         if (withMembers) {
-            row.with("members", group.members().stream().flatMap(it -> Stream.of(it.partition(), bars(it))));
+            row.with(
+                    "members",
+                    group.members().stream().flatMap(it -> Stream.of(it.partition(), bars(it))));
         }
         return row;
     }
@@ -382,12 +396,13 @@ private void addPhases(Phases phases) {
         if (rates.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new JsonObject()
-                .with("window", rates.window().nanos())
-                .with("done", Arrays.stream(rates.completedCounts()).boxed())
-                .with("failed", Arrays.stream(rates.failedCounts()).boxed())
-                .with("median", micros(rates.medianLatencies()))
-                .with("tail", micros(rates.p99Latencies())));
+        return Optional.of(
+                new JsonObject()
+                        .with("window", rates.window().nanos())
+                        .with("done", Arrays.stream(rates.completedCounts()).boxed())
+                        .with("failed", Arrays.stream(rates.failedCounts()).boxed())
+                        .with("median", micros(rates.medianLatencies()))
+                        .with("tail", micros(rates.p99Latencies())));
     }
 
     private static Stream<Long> micros(long... nanos) {

@@ -1,14 +1,9 @@
 package io.faultline.report.json;
 
-import tools.jackson.core.JsonToken;
-import java.util.function.Function;
-import java.util.SequencedMap;
-import java.util.LinkedHashMap;
-import java.util.Collections;
-import java.util.ArrayList;
 import tools.jackson.core.JsonEncoding;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.PrettyPrinter;
@@ -18,6 +13,11 @@ import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
 
 import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.function.Function;
 
 /// JSON as all our files have it: UTF-8, and lines that end with one line feed on every system.
 public final class Json {
@@ -41,7 +41,8 @@ public final class Json {
     ///
     /// @param object makes the value of an object from its members
     /// @param nothing stands for `null`
-    public static Object read(JsonParser parser, Function<SequencedMap<String, Object>, ?> object, Object nothing) {
+    public static Object read(
+            JsonParser parser, Function<SequencedMap<String, Object>, ?> object, Object nothing) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 var members = new LinkedHashMap<String, Object>();
@@ -59,7 +60,10 @@ public final class Json {
                 yield Collections.unmodifiableList(items);
             }
             case VALUE_STRING -> parser.getString();
-            case VALUE_NUMBER_INT -> parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? parser.getBigIntegerValue() : Long.valueOf(parser.getLongValue());
+            case VALUE_NUMBER_INT ->
+                    parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
+                            ? parser.getBigIntegerValue()
+                            : Long.valueOf(parser.getLongValue());
             case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
             case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
             case VALUE_NULL -> nothing;
@@ -77,12 +81,13 @@ public final class Json {
                                         .withObjectNameValueSpacing(Separators.Spacing.AFTER))
                         .withObjectIndenter(new DefaultIndenter("  ", "\n"))
                         .withArrayIndenter(lists);
-        var context = new ObjectWriteContext.Base() {
-            @Override
-            public PrettyPrinter getPrettyPrinter() {
-                return printer;
-            }
-        };
+        var context =
+                new ObjectWriteContext.Base() {
+                    @Override
+                    public PrettyPrinter getPrettyPrinter() {
+                        return printer;
+                    }
+                };
         return FACTORY.createGenerator(context, out, JsonEncoding.UTF8);
     }
 }

@@ -1,10 +1,11 @@
 package io.faultline.report.json;
 
 import tools.jackson.core.util.DefaultIndenter;
-import java.util.Collection;
+
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +40,9 @@ public final class JsonObject {
     /// Returns compact JSON on one line.
     public String toCompactJson() {
         return RecordJson.toCompactJson(this);
-}
+    }
 
-/// Returns indented JSON that ends with a newline.
+    /// Returns indented JSON that ends with a newline.
     public String toIndentedJson() {
         var bytes = new ByteArrayOutputStream();
         write(bytes);

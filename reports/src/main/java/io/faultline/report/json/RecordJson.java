@@ -1,6 +1,5 @@
 package io.faultline.report.json;
 
-import java.math.BigDecimal;
 import io.faultline.kernel.Accessor;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
@@ -14,6 +13,7 @@ import tools.jackson.core.io.SerializedString;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 
 import java.io.ByteArrayOutputStream;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
@@ -123,7 +123,7 @@ public final class RecordJson {
             }
             case Observed(var what) -> value(json, what, false);
             case BigDecimal number -> json.writeNumber(number);
-case Record record -> writeRecord(json, record, inResult);
+            case Record record -> writeRecord(json, record, inResult);
             default ->
                     throw new IllegalArgumentException(
                             "cannot convert " + value.getClass().getName() + " to JSON");

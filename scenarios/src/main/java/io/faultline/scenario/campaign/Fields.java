@@ -8,7 +8,6 @@ import io.faultline.report.json.Json;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
@@ -16,7 +15,6 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -55,9 +53,9 @@ public record Fields(SequencedMap<String, Object> values) {
     /// The value that begins at the current token.
     static Object value(JsonParser parser) {
         return Json.read(parser, Fields::new, "");
-}
+    }
 
-/// A record whose components have these values. What is missing has to be optional.
+    /// A record whose components have these values. What is missing has to be optional.
     public <R extends Record> R as(Class<R> type) {
         return RecordCopier.construct(
                 type, Arrays.stream(type.getRecordComponents()).map(this::of).toArray());
@@ -115,10 +113,10 @@ public record Fields(SequencedMap<String, Object> values) {
     }
 
     public boolean has(String name) {
-return values.containsKey(name);
-}
+        return values.containsKey(name);
+    }
 
-public String text(String name) {
+    public String text(String name) {
         return get(name, String.class);
     }
 
@@ -139,10 +137,10 @@ public String text(String name) {
     }
 
     public List<Fields> objects(String name) {
-return list(name).stream().map(Fields.class::cast).toList();
-}
+        return list(name).stream().map(Fields.class::cast).toList();
+    }
 
-private <T> T get(String name, Class<T> type) {
+    private <T> T get(String name, Class<T> type) {
         var value = values.get(name);
         if (!type.isInstance(value)) {
             throw improper(name, null);

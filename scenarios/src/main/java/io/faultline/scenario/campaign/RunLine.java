@@ -208,8 +208,7 @@ final class RunLine {
             }
             case "findings" -> findings = readMap(json, new LinkedHashMap<>(), RunLine::text);
             case "found" -> readMap(json, found, RunLine::text);
-            case "ending" ->
-                    ending = Fields.constant(Outcome.Ending.class, text(json));
+            case "ending" -> ending = Fields.constant(Outcome.Ending.class, text(json));
             case "virtualTime" -> virtualTime = json.getLongValue();
             case "events" -> events = json.getLongValue();
             case "effective" -> effective = readNumbers(json);

@@ -42,31 +42,31 @@ final class ComparisonJson {
                                         .with("condition", condition.text())
                                         .with("answer", answer)
                                         .with("pairs", comparison.pairCount(condition))));
-        return new JsonObject().with("schemaVersion", SCHEMA_VERSION)
-                        .with("version", version)
-                        .with("outcome", comparison.outcome())
-                        .with("exitCode", comparison.exitCode())
-                        .with(
-                                "base",
-                                toJson(pairing.before())
-                                        .with("impact", impact.impactJson(Pairing.Pair::before)))
-                        .with(
-                                "new",
-                                toJson(pairing.after())
-                                        .with("impact", impact.impactJson(Pairing.Pair::after)))
-                        .with("compared", compared)
-                        .with("notes", comparison.caveats())
-                        .with(
-                                "settings",
-                                comparison.changedSettings().stream().map(ComparisonJson::toJson))
-                        .with(
-                                "figures",
-                                comparison.metricDifferences().stream()
-                                        .map(it -> toJson(it, comparison.isSignificant(it))))
-                        .with("newFailures", toJson(comparison.newFailures()))
-                        .with("vanishedFailures", toJson(comparison.vanishedFailures()))
-                        .with("verdicts", verdicts)
-                        .with("conditions", conditions).with("logs", comparison.logComparison().map(LogComparison::toJson))
+        return new JsonObject()
+                .with("schemaVersion", SCHEMA_VERSION)
+                .with("version", version)
+                .with("outcome", comparison.outcome())
+                .with("exitCode", comparison.exitCode())
+                .with(
+                        "base",
+                        toJson(pairing.before())
+                                .with("impact", impact.impactJson(Pairing.Pair::before)))
+                .with(
+                        "new",
+                        toJson(pairing.after())
+                                .with("impact", impact.impactJson(Pairing.Pair::after)))
+                .with("compared", compared)
+                .with("notes", comparison.caveats())
+                .with("settings", comparison.changedSettings().stream().map(ComparisonJson::toJson))
+                .with(
+                        "figures",
+                        comparison.metricDifferences().stream()
+                                .map(it -> toJson(it, comparison.isSignificant(it))))
+                .with("newFailures", toJson(comparison.newFailures()))
+                .with("vanishedFailures", toJson(comparison.vanishedFailures()))
+                .with("verdicts", verdicts)
+                .with("conditions", conditions)
+                .with("logs", comparison.logComparison().map(LogComparison::toJson))
                 .toIndentedJson();
     }
 

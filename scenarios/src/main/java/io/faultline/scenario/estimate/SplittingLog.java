@@ -180,7 +180,7 @@ public final class SplittingLog implements AutoCloseable {
                     try {
                         var ascent = Fields.read(line);
                         var steps = ascent.objects("steps").stream().map(it -> it.as(Step.class));
-known.put(ascent.number("seed"), steps.toList());
+                        known.put(ascent.number("seed"), steps.toList());
                     } catch (IllegalArgumentException e) {
                         throw new DamagedResults(file, e.getMessage());
                     }

@@ -52,8 +52,7 @@ public record Advice(List<String> mechanism, Optional<Remedies> remedies) {
     }
 
     JsonObject addTo(JsonObject json) {
-        return json.withUnlessEmpty("mechanism", mechanism)
-                .with("remedies", remedies);
+        return json.withUnlessEmpty("mechanism", mechanism).with("remedies", remedies);
     }
 
     /// @param replay the command that reproduces the failure

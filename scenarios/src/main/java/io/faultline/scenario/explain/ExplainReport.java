@@ -363,9 +363,7 @@ public record ExplainReport(Explanation explanation, Advice advice, String repla
                             .with("what", node.what())
                             .with("text", node.text())
                             .with("t", node.time())
-                            .with(
-                                    "causes",
-                                    node.causes())
+                            .with("causes", node.causes())
                             .with("joint", node.joint())
                             .with("later", node.later())
                             .with("open", node.open())

@@ -57,8 +57,7 @@ public record ProgramExplanation(
         }
         try {
             var fields = Fields.read(Files.readString(file));
-            return fields.has("evidence")
-                            && fields.text("verdict").equals("violated")
+            return fields.has("evidence") && fields.text("verdict").equals("violated")
                     ? Optional.of(fields.as(ProgramExplanation.class))
                             .filter(it -> !it.evidence.isEmpty())
                     : Optional.empty();

@@ -1,34 +1,25 @@
 package io.faultline.scenario.export;
 
-import io.faultline.scenario.log.RecordedLog;
 import io.faultline.model.recovery.Recovery;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
 import io.faultline.scenario.export.TraceEventWriter.Track;
+import io.faultline.scenario.log.RecordedLog;
 
-import java.io.BufferedReader;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipException;
 
 /// Converts the event log of a run into a timeline for the Perfetto trace viewer. Tracks show the
 /// faults, the actual state of nodes and shards, each controller's view of them, recoveries and
 /// leadership. The log is streamed, so it may be of any length.
 final class PerfettoExport {
 
-    
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final String FAULTS_GROUP = "faults";
     private static final String NODES_GROUP = "nodes";
@@ -38,7 +29,6 @@ final class PerfettoExport {
     private static final Track OPERATIONS_TRACK = new Track(SYSTEM_GROUP, "operations per second");
     private static final Track BARRIER_TRACK = new Track(SYSTEM_GROUP, "barrier");
     private static final Track QUORUM_TRACK = new Track(SYSTEM_GROUP, "quorum (ground truth)");
-    
 
     private final TraceEventWriter traceWriter;
     private final Map<String, Track> faultTracks = new HashMap<>();
@@ -55,28 +45,28 @@ final class PerfettoExport {
     /// @param results the run's directory, or its event log
     static void write(Path results, OutputStream out) throws IOException {
         var log = findLog(results);
-var result = log.file().resolveSibling("result.json");
+        var result = log.file().resolveSibling("result.json");
         try (var tracks = new TraceEventWriter(out)) {
             var timeline = new PerfettoExport(tracks);
             if (Files.exists(result)) {
                 timeline.writePhases(result);
             }
             log.forEachStoredLine((line, number) -> timeline.convertLine(log, number, line));
-timeline.finishTimeline();
-}
-}
+            timeline.finishTimeline();
+        }
+    }
 
-private static RecordedLog findLog(Path results) {
-var folder = Files.isDirectory(results) ? results : results.resolveSibling("");
+    private static RecordedLog findLog(Path results) {
+        var folder = Files.isDirectory(results) ? results : results.resolveSibling("");
         var name = results.getFileName() == null ? "" : results.getFileName().toString();
         if (Files.isRegularFile(results) && name.contains(".ndjson") && !name.startsWith("runs")) {
             return new RecordedLog(results);
-}
-var found = RecordedLog.in(folder);
-if (found.isPresent()) {
-return found.get();
-}
-throw ScenarioException.missing(
+        }
+        var found = RecordedLog.in(folder);
+        if (found.isPresent()) {
+            return found.get();
+        }
+        throw ScenarioException.missing(
                 results.toString(),
                 Files.exists(folder.resolve("runs.ndjson"))
                         ? "a timeline requires a single run, but this directory contains many;"
@@ -103,18 +93,18 @@ throw ScenarioException.missing(
     }
 
     private void convertLine(RecordedLog log, long number, String line) {
-try {
-var event = Fields.read(line);
-long now = event.number("t");
-endNanos = Math.max(endNanos, now);
-flushOperationCounts(now);
-writeEvent(event.text("kind"), event.fields("what"), event.text("actor"), now);
-} catch (IllegalArgumentException _) {
-throw log.notAnEvent(number);
-}
-}
+        try {
+            var event = Fields.read(line);
+            long now = event.number("t");
+            endNanos = Math.max(endNanos, now);
+            flushOperationCounts(now);
+            writeEvent(event.text("kind"), event.fields("what"), event.text("actor"), now);
+        } catch (IllegalArgumentException _) {
+            throw log.notAnEvent(number);
+        }
+    }
 
-private void finishTimeline() {
+    private void finishTimeline() {
         flushOperationCounts(endNanos + NANOS_PER_SECOND);
         traceWriter.endOpenSlices(endNanos);
     }
@@ -127,8 +117,7 @@ private void finishTimeline() {
                     writeFaultEvent(kind, what, now);
             case "node-crashed", "node-stopped", "node-wiped", "node-paused" -> {
                 var node = what.text("node");
-                traceWriter.beginSlice(
-                        new Track(NODES_GROUP, node), kind.substring(5), now);
+                traceWriter.beginSlice(new Track(NODES_GROUP, node), kind.substring(5), now);
                 if (!kind.equals("node-paused")) {
                     traceWriter.endSlice(new Track(LEADERSHIP_GROUP, node), now);
                 }
@@ -137,31 +126,18 @@ private void finishTimeline() {
                     traceWriter.endSlice(new Track(NODES_GROUP, what.text("node")), now);
             case "partition-down" ->
                     traceWriter.beginSlice(
-                            shardTrack(GROUND_TRUTH_GROUP, what),
-                            what.text("cause"),
-                            now);
-            case "partition-up" ->
-                    traceWriter.endSlice(
-                            shardTrack(GROUND_TRUTH_GROUP, what), now);
+                            shardTrack(GROUND_TRUTH_GROUP, what), what.text("cause"), now);
+            case "partition-up" -> traceWriter.endSlice(shardTrack(GROUND_TRUTH_GROUP, what), now);
             case "leader-elected" ->
                     traceWriter.beginSlice(
-                            leaderTrack(what),
-                            "leader, term " + what.number("term"),
-                            now);
-            case "leader-stepped-down" ->
-                    traceWriter.endSlice(leaderTrack(what), now);
+                            leaderTrack(what), "leader, term " + what.number("term"), now);
+            case "leader-stepped-down" -> traceWriter.endSlice(leaderTrack(what), now);
             case "vote-asked", "election-failed" ->
-                    traceWriter.markInstant(
-                            leaderTrack(what),
-                            kind,
-                            now,
-                            what.values());
-            case "quorum-gone" ->
-                    traceWriter.beginSlice(QUORUM_TRACK, "none", now, what.values());
+                    traceWriter.markInstant(leaderTrack(what), kind, now, what.values());
+            case "quorum-gone" -> traceWriter.beginSlice(QUORUM_TRACK, "none", now, what.values());
             case "quorum-back" -> traceWriter.endSlice(QUORUM_TRACK, now);
             case "round-opened" ->
-                    traceWriter.beginSlice(
-                            BARRIER_TRACK, "round " + what.number("round"), now);
+                    traceWriter.beginSlice(BARRIER_TRACK, "round " + what.number("round"), now);
             case "round-completed" -> traceWriter.endSlice(BARRIER_TRACK, now);
             case "round-broken", "round-went-on" -> {
                 traceWriter.markInstant(BARRIER_TRACK, kind, now, what.values());
@@ -209,8 +185,8 @@ private void finishTimeline() {
     /// Adds an event about a controller's view or its recovery actions.
     private void writeViewEvent(String kind, Fields what, String who, long now) {
         var recoveries = "recoveries by " + who;
-var pauses = new Track(SYSTEM_GROUP, "pauses by " + who);
-var quorum = new Track(SYSTEM_GROUP, "quorum (view of " + who + ")");
+        var pauses = new Track(SYSTEM_GROUP, "pauses by " + who);
+        var quorum = new Track(SYSTEM_GROUP, "quorum (view of " + who + ")");
         switch (kind) {
             case "status-changed" -> {
                 var track = shardTrack("shards (view of " + who + ")", what);
@@ -220,15 +196,11 @@ var quorum = new Track(SYSTEM_GROUP, "quorum (view of " + who + ")");
                     traceWriter.beginSlice(track, what.text("to"), now, what.values());
                 }
             }
-            case "queued" ->
-                    traceWriter.beginSlice(
-                            shardTrack(recoveries, what), kind, now);
+            case "queued" -> traceWriter.beginSlice(shardTrack(recoveries, what), kind, now);
             case "lock-reserved" ->
-                    traceWriter.beginSlice(
-                            shardTrack(recoveries, what), "waiting", now);
+                    traceWriter.beginSlice(shardTrack(recoveries, what), "waiting", now);
             case "retry-scheduled" ->
-                    traceWriter.beginSlice(
-                            shardTrack(recoveries, what), "backoff", now);
+                    traceWriter.beginSlice(shardTrack(recoveries, what), "backoff", now);
             case "phase-entered" -> {
                 var track = shardTrack(recoveries, what);
                 var phase = what.text("phase");
@@ -246,20 +218,10 @@ var quorum = new Track(SYSTEM_GROUP, "quorum (view of " + who + ")");
                 traceWriter.endSlice(track, now);
                 traceWriter.markInstant(track, kind, now, what.values());
             }
-            case "paused" ->
-                    traceWriter.beginSlice(
-                            pauses, kind, now);
-            case "resumed" ->
-                    traceWriter.endSlice(pauses, now);
-            case "quorum-lost" ->
-                    traceWriter.beginSlice(
-                            quorum,
-                            "none",
-                            now,
-                            what.values());
-            case "quorum-restored" ->
-                    traceWriter.endSlice(
-                            quorum, now);
+            case "paused" -> traceWriter.beginSlice(pauses, kind, now);
+            case "resumed" -> traceWriter.endSlice(pauses, now);
+            case "quorum-lost" -> traceWriter.beginSlice(quorum, "none", now, what.values());
+            case "quorum-restored" -> traceWriter.endSlice(quorum, now);
             case "mandate-taken" ->
                     traceWriter.beginSlice(
                             new Track(LEADERSHIP_GROUP, "leadership term"),
@@ -272,14 +234,14 @@ var quorum = new Track(SYSTEM_GROUP, "quorum (view of " + who + ")");
     }
 
     private static Track shardTrack(String group, Fields what) {
-return new Track(group, what.text("partition"));
-}
+        return new Track(group, what.text("partition"));
+    }
 
-private static Track leaderTrack(Fields what) {
-return new Track(LEADERSHIP_GROUP, what.text("node"));
-}
+    private static Track leaderTrack(Fields what) {
+        return new Track(LEADERSHIP_GROUP, what.text("node"));
+    }
 
-/// Writes the operation counts of each active second, and zeros when activity stops.
+    /// Writes the operation counts of each active second, and zeros when activity stops.
     private void flushOperationCounts(long now) {
         while (now / NANOS_PER_SECOND > currentSecond) {
             if (operationCounts.isEmpty()) {

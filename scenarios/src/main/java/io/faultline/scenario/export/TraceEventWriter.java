@@ -1,20 +1,17 @@
 package io.faultline.scenario.export;
 
-import io.faultline.scenario.campaign.Fields;
-import java.util.HashMap;
-import io.faultline.report.json.RecordJson;
-import io.faultline.report.json.JsonObject;
 import io.faultline.report.json.Json;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.json.RecordJson;
+import io.faultline.scenario.campaign.Fields;
 
 import tools.jackson.core.JsonGenerator;
 
 import java.io.OutputStream;
 import java.math.BigDecimal;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// A streaming writer for the JSON Trace Event Format, which Perfetto reads. Each group of tracks
 /// becomes a process, and each track a thread. A track is in one state at a time, so its slices
@@ -27,7 +24,7 @@ final class TraceEventWriter implements AutoCloseable {
     private final JsonGenerator json;
     private final Map<String, Integer> processIdByGroup = new LinkedHashMap<>();
     private final Map<Track, Ids> idsByTrack = new LinkedHashMap<>();
-private final Map<Track, Slice> openSlices = new HashMap<>(); // looked up, never iterated
+    private final Map<Track, Slice> openSlices = new HashMap<>(); // looked up, never iterated
 
     /// One row of the timeline.
     record Track(String group, String name) {}
@@ -36,7 +33,7 @@ private final Map<Track, Slice> openSlices = new HashMap<>(); // looked up, neve
     /// @param threadId the track's id, unique across groups
     private record Ids(int processId, int threadId) {}
 
-/// A slice that has begun.
+    /// A slice that has begun.
     private record Slice(String name, long startNanos, Map<String, Object> details) {}
 
     TraceEventWriter(OutputStream out) {
@@ -52,10 +49,10 @@ private final Map<Track, Slice> openSlices = new HashMap<>(); // looked up, neve
     }
 
     void beginSlice(Track track, String slice, long nanos) {
-beginSlice(track, slice, nanos, Map.of());
-}
+        beginSlice(track, slice, nanos, Map.of());
+    }
 
-/// Ends the track's open slice, and begins a new one.
+    /// Ends the track's open slice, and begins a new one.
     void beginSlice(Track track, String slice, long nanos, Map<String, Object> details) {
         declareTrack(track);
         endSlice(track, nanos);
@@ -87,11 +84,16 @@ beginSlice(track, slice, nanos, Map.of());
 
     private JsonObject event(String phase, Track track, String name, long nanos) {
         var ids = findOrCreateIds(track);
-        return new JsonObject().with("ph", phase).with("name", name).with("cat", track.group())
-            .with("pid", ids.processId()).with("tid", ids.threadId()).with("ts", toMicros(nanos));
+        return new JsonObject()
+                .with("ph", phase)
+                .with("name", name)
+                .with("cat", track.group())
+                .with("pid", ids.processId())
+                .with("tid", ids.threadId())
+                .with("ts", toMicros(nanos));
     }
 
-/// The unit of the format is a microsecond.
+    /// The unit of the format is a microsecond.
     private static BigDecimal toMicros(long nanos) {
         return BigDecimal.valueOf(nanos, NANO_DIGITS);
     }
@@ -103,14 +105,14 @@ beginSlice(track, slice, nanos, Map.of());
     }
 
     private static Object argument(Object value) {
-return switch (value) {
-case Long number -> number;
-case Fields(var members) -> members.toString();
-default -> value.toString();
-};
-}
+        return switch (value) {
+            case Long number -> number;
+            case Fields(var members) -> members.toString();
+            default -> value.toString();
+        };
+    }
 
-private Ids findOrCreateIds(Track track) {
+    private Ids findOrCreateIds(Track track) {
         var known = idsByTrack.get(track);
         if (known != null) {
             return known;
@@ -131,10 +133,14 @@ private Ids findOrCreateIds(Track track) {
     }
 
     private static JsonObject metadata(String name, Ids ids) {
-        return new JsonObject().with("ph", "M").with("name", name).with("pid", ids.processId()).with("tid", ids.threadId());
+        return new JsonObject()
+                .with("ph", "M")
+                .with("name", name)
+                .with("pid", ids.processId())
+                .with("tid", ids.threadId());
     }
 
-/// Ends all open slices at the end of the run.
+    /// Ends all open slices at the end of the run.
     void endOpenSlices(long nanos) {
         idsByTrack.keySet().forEach(track -> endSlice(track, nanos));
     }

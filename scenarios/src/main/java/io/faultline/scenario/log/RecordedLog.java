@@ -1,6 +1,5 @@
 package io.faultline.scenario.log;
 
-import java.util.function.ObjLongConsumer;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -35,12 +35,31 @@ public final class RecordedLog {
             MergedLog.LOGGED_KINDS.stream().collect(Collectors.toMap(Kind::name, kind -> kind));
 
     /// The values of fields that an event omits, or that earlier releases did not store.
-private static final Map<String, Object> DEFAULTS = Map.of("occurrence", 1L, "direction", "", "scope", "unknown", "hosts", List.of(), "strength", "unrated", "requested", false, "completed", false, "unhealthy", "", "startError", "");
+    private static final Map<String, Object> DEFAULTS =
+            Map.of(
+                    "occurrence",
+                    1L,
+                    "direction",
+                    "",
+                    "scope",
+                    "unknown",
+                    "hosts",
+                    List.of(),
+                    "strength",
+                    "unrated",
+                    "requested",
+                    false,
+                    "completed",
+                    false,
+                    "unhealthy",
+                    "",
+                    "startError",
+                    "");
 
-private final Path eventsFile;
+    private final Path eventsFile;
 
     /// @param eventsFile compressed if its name ends with `.gz`
-public RecordedLog(Path eventsFile) {
+    public RecordedLog(Path eventsFile) {
         this.eventsFile = eventsFile;
     }
 
@@ -54,20 +73,20 @@ public RecordedLog(Path eventsFile) {
     }
 
     public Path file() {
-return eventsFile;
-}
+        return eventsFile;
+    }
 
-/// @throws DamagedResults if the file cannot be read as events
+    /// @throws DamagedResults if the file cannot be read as events
     public void forEachLine(Consumer<HostLine> reader) throws IOException {
         var log = new MergedLog(reader);
-forEachStoredLine((line, number) -> parseEvent(number, line).ifPresent(log::addEntry));
-}
+        forEachStoredLine((line, number) -> parseEvent(number, line).ifPresent(log::addEntry));
+    }
 
-/// Passes each line of the file with its number.
-///
-/// @throws DamagedResults if the file cannot be decompressed
-public void forEachStoredLine(ObjLongConsumer<String> reader) throws IOException {
-try (var stored = Files.newInputStream(eventsFile);
+    /// Passes each line of the file with its number.
+    ///
+    /// @throws DamagedResults if the file cannot be decompressed
+    public void forEachStoredLine(ObjLongConsumer<String> reader) throws IOException {
+        try (var stored = Files.newInputStream(eventsFile);
                 var bytes =
                         eventsFile.toString().endsWith(".gz")
                                 ? new GZIPInputStream(stored, 1 << 16)
@@ -84,18 +103,18 @@ try (var stored = Files.newInputStream(eventsFile);
     }
 
     public DamagedResults notAnEvent(long lineNumber) {
-return new DamagedResults(eventsFile, "line " + lineNumber + " is not an event");
-}
+        return new DamagedResults(eventsFile, "line " + lineNumber + " is not an event");
+    }
 
-private Optional<Trace.Entry> parseEvent(long number, String line) {
-try {
-return toEntry(Fields.read(line));
-} catch (IllegalArgumentException _) {
-throw notAnEvent(number);
-}
-}
+    private Optional<Trace.Entry> parseEvent(long number, String line) {
+        try {
+            return toEntry(Fields.read(line));
+        } catch (IllegalArgumentException _) {
+            throw notAnEvent(number);
+        }
+    }
 
-/// Stored events have no index and no cause.
+    /// Stored events have no index and no cause.
     private static Optional<Trace.Entry> toEntry(Fields event) {
         var kind = EVENT_TYPES.get(event.text("kind"));
         if (kind == null) {
@@ -106,8 +125,8 @@ throw notAnEvent(number);
         return Optional.of(new Trace.Entry(0, time, event.text("actor"), what, Trace.NO_CAUSE));
     }
 
-/// Undoes the stored form: keys are in kebab case, a node is written as its name, and
-    /// some fields may be absent.
+    /// Undoes the stored form: keys are in kebab case, a node is written as its name, and some
+    /// fields may be absent.
     private static Fields expandAbbreviations(Fields what, Class<? extends Record> kind) {
         var values = new LinkedHashMap<>(what.values());
         for (var component : kind.getRecordComponents()) {

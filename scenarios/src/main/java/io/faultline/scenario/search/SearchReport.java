@@ -308,43 +308,43 @@ public record SearchReport(
                         .with("vacuous", summary.vacuous())
                         .with("madeTwice", summary.twice())
                         .with("notRepeatable", summary.runCount(RunRecord.NOT_REPEATABLE));
-        return new JsonObject().with("schemaVersion", SCHEMA_VERSION)
-                        .with("version", version)
-                        .withUnlessEmpty("servers", servers().stream().map(SearchReport::toJson).toList())
-.with("scenario", plan.scenario().name())
-                        .with("seeds", plan.seeds().toString())
-                        .with("ended", ending)
-                        .with("status", conclusion().status())
-                        .with("passed", conclusion().hasPassed())
-                        .with("exitCode", exitCode())
-                        .with("buildChange", outsideEvents.buildChange())
-                        .with("runs", runs)
-                        .with("impact", summary.metrics().impact().toJson())
-                        .with(
-                                "groups",
-                                failureGroups().stream()
-                                        .map(it -> json(it.getKey(), it.getValue())))
-                        .with(
-                                "found",
-                                unexpectedFindings().stream()
-                                        .map(it -> json(it.getKey(), it.getValue())))
-                        .withUnlessEmpty("uncounted", uncounted.stream().map(this::json).toList())
-.withUnlessEmpty("assertions", summary.assertions().toJson())
-.with(
-                                "failureProbability",
-                                failureProbability()
-                                        .map(it ->
-                                                new JsonObject()
-                                                        .with("confidence", 0.95)
-                                                        .with("low", it.low())
-                                                        .with("high", it.high())))
-                        .with("coverage", coverageJson())
-                        .with("metrics", JsonResult.measurements(summary.metrics().totals()))
-                        .with(
-                                "partialMetrics",
-                                Optional.of(summary.metrics().partial())
-                                        .filter(it -> !it.isEmpty()))
-                        .with("withoutFaults", baseline.map(SearchReport::json)).with("guided", guided.map(GuidedResults::json)).toIndentedJson();
+        return new JsonObject()
+                .with("schemaVersion", SCHEMA_VERSION)
+                .with("version", version)
+                .withUnlessEmpty("servers", servers().stream().map(SearchReport::toJson).toList())
+                .with("scenario", plan.scenario().name())
+                .with("seeds", plan.seeds().toString())
+                .with("ended", ending)
+                .with("status", conclusion().status())
+                .with("passed", conclusion().hasPassed())
+                .with("exitCode", exitCode())
+                .with("buildChange", outsideEvents.buildChange())
+                .with("runs", runs)
+                .with("impact", summary.metrics().impact().toJson())
+                .with(
+                        "groups",
+                        failureGroups().stream().map(it -> json(it.getKey(), it.getValue())))
+                .with(
+                        "found",
+                        unexpectedFindings().stream().map(it -> json(it.getKey(), it.getValue())))
+                .withUnlessEmpty("uncounted", uncounted.stream().map(this::json).toList())
+                .withUnlessEmpty("assertions", summary.assertions().toJson())
+                .with(
+                        "failureProbability",
+                        failureProbability()
+                                .map(it ->
+                                        new JsonObject()
+                                                .with("confidence", 0.95)
+                                                .with("low", it.low())
+                                                .with("high", it.high())))
+                .with("coverage", coverageJson())
+                .with("metrics", JsonResult.measurements(summary.metrics().totals()))
+                .with(
+                        "partialMetrics",
+                        Optional.of(summary.metrics().partial()).filter(it -> !it.isEmpty()))
+                .with("withoutFaults", baseline.map(SearchReport::json))
+                .with("guided", guided.map(GuidedResults::json))
+                .toIndentedJson();
     }
 
     private JsonObject coverageJson() {
@@ -373,18 +373,20 @@ public record SearchReport(
     private JsonObject json(String name, SearchSummary.Group group) {
         var smallest = Optional.ofNullable(shrunk.get(name));
         var cause = Optional.ofNullable(causes.get(name));
-        return new JsonObject().with("signature", cause.map(Cause::signature).orElse(name))
-                        .with("logLine", cause.flatMap(Cause::line))
-                        .with("count", group.count())
-                        .with("exitCode", group.exitCode())
-                        .with("firstSeed", group.seed())
-                        .with("firstSeedText", Long.toString(group.seed()))
-                        .with("seeds", failingSeeds.get(name).toString())
-                        .with("fingerprint", group.fingerprint())
-                        .with("findings", group.findings())
-                        .with("replay", replayCommand(group.seed()))
-                        .with("shrunk", smallest.map(_ -> file(group.seed())))
-                        .with("needed", smallest.map(ShrinkReport::line)).with("scenario", guided.map(_ -> GuidedScenarios.file(group.seed())));
+        return new JsonObject()
+                .with("signature", cause.map(Cause::signature).orElse(name))
+                .with("logLine", cause.flatMap(Cause::line))
+                .with("count", group.count())
+                .with("exitCode", group.exitCode())
+                .with("firstSeed", group.seed())
+                .with("firstSeedText", Long.toString(group.seed()))
+                .with("seeds", failingSeeds.get(name).toString())
+                .with("fingerprint", group.fingerprint())
+                .with("findings", group.findings())
+                .with("replay", replayCommand(group.seed()))
+                .with("shrunk", smallest.map(_ -> file(group.seed())))
+                .with("needed", smallest.map(ShrinkReport::line))
+                .with("scenario", guided.map(_ -> GuidedScenarios.file(group.seed())));
     }
 
     private JsonObject json(String name, SearchSummary.Seen seen) {

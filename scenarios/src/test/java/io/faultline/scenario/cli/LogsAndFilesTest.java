@@ -125,19 +125,21 @@ class LogsAndFilesTest {
     }
 
     @Test
-void eventsWithoutTheFieldsThatEarlierReleasesLackedAreRead(@TempDir Path old) throws IOException {
-    for (var name : List.of("result.json", "scenario.resolved.yaml")) {
-        Files.copy(results.resolve(name), old.resolve(name));
+    void eventsWithoutTheFieldsThatEarlierReleasesLackedAreRead(@TempDir Path old)
+            throws IOException {
+        for (var name : List.of("result.json", "scenario.resolved.yaml")) {
+            Files.copy(results.resolve(name), old.resolve(name));
+        }
+        var events = Files.readString(results.resolve("events.ndjson"));
+        var earlier = events.replaceAll(",\"(direction|requested|start-error)\":[^}]*", "");
+        Files.writeString(old.resolve("events.ndjson"), earlier);
+
+        assertThat(earlier).isNotEqualTo(events);
+        assertThat(Cli.run("logs", old.toString()).out()).isEqualTo(readHostFile("merged.log"));
     }
-    var events = Files.readString(results.resolve("events.ndjson"));
-    var earlier = events.replaceAll(",\"(direction|requested|start-error)\":[^}]*", "");
-    Files.writeString(old.resolve("events.ndjson"), earlier);
 
-    assertThat(earlier).isNotEqualTo(events);
-    assertThat(Cli.run("logs", old.toString()).out()).isEqualTo(readHostFile("merged.log"));
-}
-
-@Test void resultsWithoutHostsAreReadAndDamagedOnesAreReported(@TempDir Path old) throws IOException {
+    @Test
+    void resultsWithoutHostsAreReadAndDamagedOnesAreReported(@TempDir Path old) throws IOException {
         for (var name : List.of("events.ndjson", "result.json", "scenario.resolved.yaml")) {
             Files.copy(results.resolve(name), old.resolve(name));
         }

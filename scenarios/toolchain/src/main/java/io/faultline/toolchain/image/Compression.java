@@ -1,10 +1,10 @@
 package io.faultline.toolchain.image;
 
-import org.apache.commons.io.input.ProxyInputStream;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 
+import org.apache.commons.io.input.ProxyInputStream;
+
 import java.io.BufferedInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -81,7 +81,7 @@ enum Compression {
 
         @Override
         protected void handleIOException(IOException cause) {
-throw damagedDataError(name, cause);
-}
-}
+            throw damagedDataError(name, cause);
+        }
+    }
 }

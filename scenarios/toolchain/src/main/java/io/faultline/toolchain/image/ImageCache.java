@@ -1,6 +1,5 @@
 package io.faultline.toolchain.image;
 
-import java.nio.charset.StandardCharsets;
 import io.faultline.report.WholeFile;
 import io.faultline.toolchain.CacheEntry;
 import io.faultline.toolchain.CacheLeases;
@@ -10,6 +9,7 @@ import io.faultline.toolchain.UserCache;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +89,8 @@ record ImageCache(Path directory, long maxBytes) {
     /// Replaces what was remembered under the key.
     Image rememberUnderKey(String key, Image image) throws IOException {
         Files.createDirectories(keyFile(key).getParent());
-        WholeFile.writeDurably(keyFile(key), out -> out.write(image.id().getBytes(StandardCharsets.UTF_8)));
+        WholeFile.writeDurably(
+                keyFile(key), out -> out.write(image.id().getBytes(StandardCharsets.UTF_8)));
         return image;
     }
 

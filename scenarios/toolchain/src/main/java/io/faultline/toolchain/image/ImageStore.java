@@ -1,8 +1,9 @@
 package io.faultline.toolchain.image;
 
-import org.apache.commons.io.function.IOSupplier;
 import io.faultline.toolchain.BuildEnvironment;
 import io.faultline.toolchain.Offline;
+
+import org.apache.commons.io.function.IOSupplier;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,11 +3,7 @@ package io.faultline.toolchain.image;
 import io.faultline.report.json.Json;
 
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,7 +79,7 @@ final class JsonValue {
     Optional<Long> number() {
         return switch (value) {
             case null -> Optional.empty();
-            
+
             case Long number -> Optional.of(number);
             default -> throw typeError("a 64-bit integer");
         };

@@ -1,7 +1,7 @@
 package io.faultline.toolchain.image;
 
-import java.nio.charset.StandardCharsets;
 import io.faultline.report.WholeFile;
+
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -14,6 +14,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -77,7 +78,8 @@ final class LockFile {
         if (Files.exists(file) && !Files.isWritable(file)) {
             throw new AccessDeniedException(file.toString());
         }
-        WholeFile.writeDurably(file, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
+        WholeFile.writeDurably(
+                file, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
     }
 
     private SortedMap<String, Digest> readPins() {

@@ -1,6 +1,7 @@
 package io.faultline.toolchain.image;
 
 import org.apache.commons.io.function.IOSupplier;
+
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
@@ -54,7 +55,7 @@ record Retries(Consumer<Duration> sleeper, Consumer<String> progress) {
 
     /// @param received the bytes so far; an attempt that sets a new record starts the count again
     /// @param attempt throws an [IOException] only for a failure of the network or the server
-<T> T run(String registry, LongSupplier received, IOSupplier<T> attempt) {
+    <T> T run(String registry, LongSupplier received, IOSupplier<T> attempt) {
         long record = 0;
         int failures = 0;
         while (true) {
