@@ -116,13 +116,8 @@ final class ScenarioCommand implements Runnable {
             name = "schema",
             description = "Prints the JSON Schema of scenario files, for editors.",
             mixinStandardHelpOptions = true)
-    int schema(
-            @Parameters(
-                            arity = "0..1",
-                            paramLabel = "VERSION",
-                            description = "Refused.",
-                            hidden = true)
-                    String version) {
+    int schema(@Parameters(arity = "0..1", paramLabel = "VERSION", hidden = true) String version) {
+
         if (version != null) {
             throw new UsageException(
                     "one schema covers every version of the format; omit '" + version + "'");

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -260,7 +261,9 @@ record IndexEntry(Path directory, Kind kind, FileTime lastModified) {
                     names.addLast(parser.currentName());
                 } else {
                     fields.merge(
-                            String.join(".", names).replaceFirst("\\.$", ""),
+                            names.stream()
+                                    .filter(it -> !it.isEmpty())
+                                    .collect(Collectors.joining(".")),
                             parser.getString(),
                             (one, other) -> one + ", " + other);
                 }

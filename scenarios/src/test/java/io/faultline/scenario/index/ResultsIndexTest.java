@@ -63,7 +63,8 @@ class ResultsIndexTest {
         writeResults(
                 "a/search/summary.json",
                 "{\"scenario\": \"a\", \"seeds\": \"1..9\", \"ended\": \"all\", \"exitCode\": 2,"
-                        + " \"runs\": {\"all\": 9, \"failed\": 0, \"inconclusive\": 9}}");
+                        + " \"runs\": {\"all\": 9, \"failed\": 0, \"inconclusive\": 9}, \"groups\":"
+                        + " [{\"replay\": \"./faultline run a --set c=3 --seed 1\"}]}");
         writeResults(
                 "a/sweep/sweep.json",
                 "{\"scenario\": \"a\", \"seeds\": \"1..2\", \"ended\": \"interrupted\", \"cells\"");
@@ -77,7 +78,7 @@ class ResultsIndexTest {
                         inconclusive unfinished|unfinished|./a/killed/runs.ndjson|a/killed||still running, or can be continued with --resume|a/killed|1970-01-01 00:06
                         neutral shrunk|shrink|./a/shrunk/shrunk.txt|a|7|violated &lt;b&gt;|a/shrunk|1970-01-01 00:05
                         inconclusive interrupted|sweep|./a/sweep/sweep.json|a|1..2||a/sweep|1970-01-01 00:04
-                        inconclusive inconclusive|search|./a/search/summary.json|a|1..9|0 of 9 runs failed, 9 inconclusive|a/search|1970-01-01 00:03
+                        inconclusive inconclusive|search|./a/search/summary.json|a<br><code>--set c=3</code>|1..9|0 of 9 runs failed, 9 inconclusive|a/search|1970-01-01 00:03
                         violated violated|run|./a/1/report.html|a<br><code>--set b=1 2</code>|7|severe findings at the end: split-brain, cascade|a/1|1970-01-01 00:02
                         """);
     }
