@@ -1,17 +1,16 @@
-package io.faultline.scenario.execution;
+package io.faultline.scenario.program;
 
 import io.faultline.model.RecordCopier;
 import io.faultline.model.history.DiskLoss;
 import io.faultline.model.history.DiskLoss.LostWrite;
-import io.faultline.scenario.Scenario;
-import io.faultline.scenario.program.PrivateValues;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /// Results quote the first bytes of each lost write. A start script often writes a password into a
 /// file of settings, so a write that has one of the [PrivateValues] is not quoted.
-final class PrivateWrites {
+public final class PrivateWrites {
 
     /// Shorter values, such as `1` or `on`, are in most writes by chance.
     private static final int MIN_LENGTH = 4;
@@ -24,12 +23,11 @@ final class PrivateWrites {
 
     private PrivateWrites() {}
 
-    static List<DiskLoss> conceal(List<DiskLoss> losses, Scenario scenario) {
-        if (losses.isEmpty() || scenario.programs().isEmpty()) {
-            return losses;
-        }
+    /// @param programs their settings as written, with references
+    public static List<DiskLoss> conceal(
+            List<DiskLoss> losses, Collection<ProgramSettings> programs) {
         var parts =
-                scenario.programs().get().settingsByProgram().values().stream()
+                programs.stream()
                         .flatMap(PrivateValues::valuesOf)
                         .flatMap(ESCAPED::splitAsStream)
                         .filter(it -> it.length() >= MIN_LENGTH)
