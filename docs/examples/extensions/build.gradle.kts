@@ -12,10 +12,10 @@ java { toolchain { languageVersion = JavaLanguageVersion.of(25) } }
 dependencies {
     implementation("io.faultline:faultline-entities:$faultline")
     annotationProcessor("io.faultline:faultline-weaver:$faultline")
-    testImplementation("org.junit.jupiter:junit-jupiter:6.1.3")
+    testImplementation("org.junit.jupiter:junit-jupiter:5.14.4")
     testImplementation("org.assertj:assertj-core:3.27.7")
     testAnnotationProcessor("io.faultline:faultline-weaver:$faultline")
-    testRuntimeOnly("org.junit.platform:junit-platform-launcher:6.1.3")
+    testRuntimeOnly("org.junit.platform:junit-platform-launcher:1.14.4")
 }
 
 tasks.withType<JavaCompile> { options.encoding = "UTF-8" }

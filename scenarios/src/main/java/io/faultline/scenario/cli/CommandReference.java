@@ -58,6 +58,7 @@ final class CommandReference {
                                         .filter(option ->
                                                 !option.versionHelp() && !option.inherited())
                                         .sorted(Comparator.comparing(OptionSpec::longestName)))
+                        .filter(argument -> !argument.hidden())
                         .map(CommandReference::argumentRow)
                         .toList());
     }

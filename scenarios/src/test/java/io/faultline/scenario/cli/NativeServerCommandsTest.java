@@ -120,6 +120,23 @@ class NativeServerCommandsTest {
         assertThat(replay(out, "other").err()).contains("redis-server has changed");
     }
 
+    @Test
+    void theSummaryOfASearchNamesTheVersionThatRan() throws IOException {
+        var out = place.resolve("out");
+        var search =
+                Cli.run(
+                        "search",
+                        writeScenarioWithServer("echo started"),
+                        "--seeds=1..1",
+                        "--out=" + out);
+
+        assertThat(search.out()).contains("cache is Redis 1.0.0");
+        assertThat(out.resolve("summary.json"))
+                .content()
+                .containsIgnoringWhitespaces(
+                        "\"program\": \"cache\", \"product\": \"Redis\", \"version\": \"1.0.0\"");
+    }
+
     private Cli replay(String results, String name) {
         return Cli.run("files", results, "cache", "--at=500ms", "--out=" + place.resolve(name));
     }

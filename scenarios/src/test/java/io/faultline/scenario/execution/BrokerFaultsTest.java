@@ -1,6 +1,7 @@
 package io.faultline.scenario.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.model.fault.IncompleteRecovery;
 import io.faultline.model.history.AttemptSeries.Outcome;
@@ -192,10 +193,11 @@ class BrokerFaultsTest {
 
     @ParameterizedTest
     @CsvSource({"PUB, publisher", "SUB, worker"})
-    void aScenarioThatUsesTheNameOfAnUnreadMessageStillStrikesIt(String name, String client) {
-        var result = run(client, "5ms", "{ at: 0s, lost-request: { call: %s } }".formatted(name));
+    void aVerbOfNatsIsRefusedWithTheNamesOfItsCalls(String name, String client) {
+        var fault = "{ at: 0s, lost-request: { call: %s } }".formatted(name);
 
-        assertThat(struckCalls(result)).singleElement().asString().contains(name);
+        assertThatThrownBy(() -> run(client, "5ms", fault))
+                .hasMessageContainingAll(name, "publish SUBJECT");
     }
 
     @Test

@@ -114,6 +114,8 @@ class FormatsTest {
         documented.stream().filter(List.of("status", "buildChange")::contains).forEach(found::add);
         // Only a search of entities, or an unfinished one, has this; SampledSearchTest checks it.
         documented.stream().filter("partialMetrics.*"::equals).forEach(found::add);
+        // Only a search with a backing service has this; NativeServerCommandsTest checks it.
+        documented.stream().filter("servers[].*"::equals).forEach(found::add);
         // Only a search that was cut short has this; FirstFailureReportsTest checks it.
         documented.stream().filter("uncounted[].*"::equals).forEach(found::add);
         assertThat(found).containsExactlyInAnyOrderElementsOf(documented);
