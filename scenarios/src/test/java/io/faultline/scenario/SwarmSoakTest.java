@@ -44,7 +44,6 @@ class SwarmSoakTest {
             apiVersion: faultline/v1
             name: soak
             phases: { warmup: 2s, chaos: 30s, quiet: 30s }
-            swarm: { faults: 8 }
             """;
 
     /// Systems that between them have every part and both sides of most settings.
@@ -162,6 +161,10 @@ class SwarmSoakTest {
     }
 
     static Scenario scenario(String system) {
+        return withoutSwarm("swarm: { faults: 8 }\n" + system);
+    }
+
+    static Scenario withoutSwarm(String system) {
         var text = new Source("soak.yaml", FRAME + system);
         return new ScenarioParser(Judge.VOCABULARY).parse(text, Map.of());
     }
