@@ -155,15 +155,25 @@ public final class Parameters {
                             .formatted(
                                     name,
                                     Names.known(name, parameters.keySet()),
-                                    Character.isUpperCase(name.charAt(0))
-                                            ? "; for a dollar sign, write $$"
-                                            : ""));
+                                    environmentHint(name)));
             return null;
         }
         // Anything else is reported where the parameter is declared.
         return entry.value() instanceof Scalar value && value.type() != Yaml.Type.REFUSED
                 ? value
                 : null;
+    }
+
+    private static String environmentHint(String name) {
+        return isVariableName(name)
+                ? "; for a dollar sign, write $$, and for a variable of your environment,"
+                        + " private:current:"
+                        + name
+                : "";
+    }
+
+    private static boolean isVariableName(String name) {
+        return !name.isEmpty() && Character.isUpperCase(name.charAt(0));
     }
 
     private static Scalar refused(Scalar scalar) {
@@ -181,7 +191,11 @@ public final class Parameters {
         problems.add(
                 scalar.place(),
                 "'${%s}' is not a reference, because braces are YAML syntax — did you mean '$%s'?"
-                        .formatted(name, name));
+                                .formatted(name, name)
+                        + (isVariableName(name)
+                                ? " For a variable of your environment, write private:current:"
+                                        + name
+                                : ""));
         return true;
     }
 

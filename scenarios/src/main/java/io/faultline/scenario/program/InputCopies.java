@@ -41,6 +41,9 @@ public final class InputCopies {
     private static final String HASH_SEPARATOR = "  ";
     private static final long MAX_BYTES = 100_000_000;
 
+    /// The output of a bundler may have thousands of private files.
+    private static final int MAX_NAMED_FILES = 20;
+
     /// The real paths of files, links and directories, by the paths that the scenario sees.
     private final SortedMap<Path, Path> realPathsByScenarioPath = new TreeMap<>();
 
@@ -106,14 +109,25 @@ public final class InputCopies {
         if (!Files.isRegularFile(hashes)) {
             return List.of();
         }
-        return Unchecked.get(() -> Files.readAllLines(hashes)).stream()
-                .map(it ->
-                        Path.of(it.substring(it.indexOf(HASH_SEPARATOR) + HASH_SEPARATOR.length())))
-                .filter(it -> !Files.exists(ClassPath.toAbsolute(it, directory)))
-                .map(it ->
-                        "%s is missing, because results keep only its hash; restore it in the project, or copy it to %s"
-                                .formatted(it.getFileName(), copyLocation(it, directory)))
-                .toList();
+        var missing =
+                Unchecked.get(() -> Files.readAllLines(hashes)).stream()
+                        .map(it ->
+                                Path.of(
+                                        it.substring(
+                                                it.indexOf(HASH_SEPARATOR)
+                                                        + HASH_SEPARATOR.length())))
+                        .filter(it -> !Files.exists(ClassPath.toAbsolute(it, directory)))
+                        .toList();
+        var notes = new ArrayList<String>();
+        for (var file : missing.subList(0, Math.min(missing.size(), MAX_NAMED_FILES))) {
+            notes.add(
+                    "%s is missing, because results keep only its hash; restore it in the project, or copy it to %s"
+                            .formatted(file.getFileName(), copyLocation(file, directory)));
+        }
+        if (missing.size() > MAX_NAMED_FILES) {
+            notes.add("more files are missing; %s lists them".formatted(hashes));
+        }
+        return notes;
     }
 
     private void linkOrCopy(Path original, Path copy) throws IOException {

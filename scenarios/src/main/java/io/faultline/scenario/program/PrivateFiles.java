@@ -23,7 +23,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /// Decides which of a user's files may hold secrets, so that neither results nor drafts get their
-/// content: credential files, and what git ignores unless it is code that was built or installed.
+/// content: credential files, and what git ignores unless it was compiled or installed.
 public final class PrivateFiles {
 
     /// Env files, the logins of package managers and database clients, keys and key stores.
@@ -54,12 +54,6 @@ public final class PrivateFiles {
     private static final Set<String> PACKAGE_DIRECTORIES =
             Set.of("node_modules", "vendor", "site-packages");
 
-    /// Where compilers and bundlers write.
-    private static final Set<String> OUTPUT_DIRECTORIES =
-            Set.of("target", "build", "dist", "out", ".next", ".output", ".venv", "venv");
-
-    private static final Pattern SETTINGS_NAME =
-            Pattern.compile(".*\\.(properties|ya?ml|json|toml|conf|ini|xml)");
     private static final Pattern COMPILED_NAME = Pattern.compile(".*\\.(class|jar|wasm)");
     private static final byte[] ELF_MAGIC = {0x7f, 'E', 'L', 'F'};
 
@@ -97,15 +91,13 @@ public final class PrivateFiles {
         if (!isIgnored || isCompiled(file)) {
             return false;
         }
-        if (ancestors(file).noneMatch(it -> isNamed(it, OUTPUT_DIRECTORIES))) {
-            return true;
-        }
+
         var source = sourceOf(file);
         if (source.isPresent() && Files.mismatch(source.get(), file) < 0) {
             return isPrivate(source.get());
         }
-        // A build can fill settings from the environment.
-        return SETTINGS_NAME.matcher(name).matches();
+        // A build can put values of the environment into settings, and a bundler into scripts.
+        return true;
     }
 
     private static boolean hasCredentialName(Path file) {

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /// Determines what a native `command` program sees of its directory in the simulation. Each run has
 /// a private copy of the files, except for installed packages (`node_modules`, Python virtual
-/// environments), which are read-only. Version control data, caches, scenarios and Faultline's
-/// results are hidden.
+/// environments), which are read-only. Version control data, caches, scenarios, and Faultline's
+/// installation and results are hidden.
 final class ProjectView {
 
     private static final int MAX_FILES = 100_000;
@@ -130,6 +130,8 @@ final class ProjectView {
         return HIDDEN_NAMES.contains(directory.getFileName().toString())
                 || directory.equals(UserCache.cacheDirectory())
                 || ProgramDirectories.holdsProgramRoots(directory)
+                || Files.exists(directory.resolve("faultline.jar"))
+                        && Files.exists(directory.resolve("faultline"))
                 || holdsResults(directory);
     }
 

@@ -12,6 +12,7 @@ import io.faultline.scenario.program.ImageLookup;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.toolchain.Directories;
 import io.faultline.toolchain.FileHashes;
+import io.faultline.toolchain.UnwatchedFiles;
 import io.faultline.toolchain.image.ImageStore;
 
 import java.io.IOException;
@@ -119,14 +120,10 @@ public record BuildManifest(List<Entry> files) {
     /// A directory of a project may contain its repository and Faultline's own results, which
     /// change without the build changing.
     private static Stream<Path> filesUnder(Path root) {
-        Predicate<Path> isSkipped = it -> it.endsWith(".git") || containsRunResults(it);
+        Predicate<Path> isSkipped =
+                it -> it.endsWith(".git") || UnwatchedFiles.isResultsDirectory(it);
         return Unchecked.get(() -> Directories.listReadableFiles(root, isSkipped)).stream()
                 .filter(it -> !isIndexOfResults(it));
-    }
-
-    private static boolean containsRunResults(Path directory) {
-        return Stream.of(CampaignDirectory.Kind.values())
-                .anyMatch(kind -> Files.exists(directory.resolve(kind.planFile())));
     }
 
     private static boolean isIndexOfResults(Path file) {

@@ -100,7 +100,7 @@ class SecretsTest {
         InstalledPrograms.assumeInstalled("git");
         project = Files.createDirectory(directory.resolve("shop"));
         plant(".git/info/exclude", "notes.txt");
-        plant(".gitignore", "local.*\ncompose.override.yaml");
+        plant(".gitignore", "local.*\ncompose.override.yaml\ndist");
     }
 
     private void plant(String name, String text) throws IOException {
@@ -166,6 +166,7 @@ class SecretsTest {
                         "key.txt",
                         "local.json",
                         "notes.txt",
+                        "dist/env.js",
                         ".npmrc",
                         ".idea/workspace.xml",
                         "tls/server.key",

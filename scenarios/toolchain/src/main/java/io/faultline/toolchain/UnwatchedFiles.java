@@ -29,6 +29,7 @@ public record UnwatchedFiles(String buildFileText) {
                     List.of("scenario.resolved.yaml"),
                     List.of("plan.ndjson", "runs.ndjson"),
                     List.of("ascents.ndjson"),
+                    List.of("hosts/merged.log"),
                     List.of("shrunk.txt", "shrunk.yaml"),
                     List.of("explain.json", "explain.txt", "explain.html"));
 
