@@ -6,7 +6,7 @@ programs:
   client:
     main: SqlWrites.java
     libraries: ["org.mariadb.jdbc:mariadb-java-client:4.0.0"]
-    arguments: [14, "jdbc:mariadb://db/shop?socketTimeout=2000&connectTimeout=2000"]
+    arguments: [14, "jdbc:mariadb://db/shop?socketTimeout=2000&connectTimeout=2000&sslMode=disable"]
 phases: { warmup: 3s, chaos: 10s, quiet: 20s }
 expect:
   observed:

@@ -229,7 +229,7 @@ class CallFaultsTest {
                           client:
                             main: '%1$s/SqlWrites.java'
                             libraries: ["%2$s"]
-                            arguments: [6, "jdbc:mariadb://db/shop?useServerPrepStmts=true"]
+                            arguments: [6, "jdbc:mariadb://db/shop?useServerPrepStmts=true&sslMode=disable"]
                         phases: { warmup: 4s, chaos: 2s }
                         faults: [{ at: 0s, lost-reply: { call: INSERT INTO ids } }]
                         """,

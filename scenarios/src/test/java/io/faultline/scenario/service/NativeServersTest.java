@@ -168,7 +168,9 @@ class NativeServersTest {
     void mariaDbCreatesTheDatabaseThatAClientNames() {
         var run =
                 ServerScenarios.of("mariadb")
-                        .with("programs.client.arguments", "[1, 'jdbc:mariadb://db/other']")
+                        .with(
+                                "programs.client.arguments",
+                                "[1, 'jdbc:mariadb://db/other?sslMode=disable']")
                         .run();
 
         assertThat(ServerScenarios.printedLines(run, "client"))
