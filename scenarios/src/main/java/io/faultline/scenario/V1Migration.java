@@ -123,7 +123,7 @@ public final class V1Migration {
         }
     }
 
-    /// In v1, the coordinator has a node of its own, even if a preset places it with the majority.
+    /// In v1, the coordinator has a separate node, even if a preset places it with the majority.
     /// The name of a kind alone inherits nothing from a preset.
     private void migrateLeadership(String path) {
         if (nodeAt(path) instanceof Mapping leadership

@@ -98,7 +98,7 @@ final class EntityBenchmark {
         for (var launcher : launchers) {
             try (var scratch = new ScratchDirectory();
                     var stored = new LineCounter(scratch.folder().resolve("out/runs.ndjson"))) {
-                // The CPU seconds at which so many seeds were first seen to be stored.
+                // The CPU seconds at which each number of seeds was first seen to be stored.
                 var secondsBySeeds = new TreeMap<Integer, Double>();
                 search(
                         launcher,

@@ -38,7 +38,7 @@ final class WatchCommand extends Subcommand {
 
     private static final long MAX_PAUSE_MILLIS = 500;
 
-    /// The pause is so many times as long as a poll, which may visit thousands of classes.
+    /// The pause is this many times as long as a poll, which may visit thousands of classes.
     private static final int PAUSE_PER_POLL = 10;
 
     /// The time allowed for cleanup after Ctrl-C.

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
-/// The work that follows one save: loads the user's classes anew, runs or searches the scenario,
-/// and tells the [WatchRunner], which ignores a round once a newer one has begun.
+/// The work that follows one save: reloads the user's classes, runs or searches the scenario, and
+/// tells the [WatchRunner], which ignores a round once a newer one has begun.
 final class Round {
 
     private final WatchRunner runner;
@@ -38,7 +38,7 @@ final class Round {
         this.stopwatch = stopwatch;
     }
 
-    /// Needs a thread of its own, whose context class loader it replaces.
+    /// Needs a separate thread, whose context class loader it replaces.
     void run() {
         // What is cached about the user's classes belongs to this loader, so none of it is stale.
         Thread.currentThread().setContextClassLoader(OwnCode.loader(List.of()));

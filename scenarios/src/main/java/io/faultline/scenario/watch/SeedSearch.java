@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Runs seeds as a search does until one fails, but stores nothing and confirms nothing in a fresh
-/// JVM. It has an engine of its own, because an engine keeps the classes that it has loaded.
+/// JVM. It has a separate engine, because an engine keeps the classes that it has loaded.
 final class SeedSearch implements Activity {
 
     private final SeedRange range;

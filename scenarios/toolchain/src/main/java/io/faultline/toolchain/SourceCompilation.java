@@ -29,7 +29,7 @@ import javax.tools.ToolProvider;
 /// @param weaves whether the files contain entities
 record SourceCompilation(List<Path> files, List<Path> classPath, boolean weaves) {
 
-    /// After so many compilations, the next one is hardly faster.
+    /// After this many compilations, the next one is hardly faster.
     private static final int COMPILATIONS_UNTIL_WARM = 6;
 
     private static final AtomicInteger COMPILATIONS = new AtomicInteger();
