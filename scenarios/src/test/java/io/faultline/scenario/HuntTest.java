@@ -62,6 +62,8 @@ class HuntTest {
     private static final Set<String> HARDER =
             Set.of(
                     "spinning-recovery",
+                    "thundering-recovery",
+                    "deaf-watcher",
                     "costly-prediction",
                     "gray-failure",
                     "unwatched-zone",

@@ -394,7 +394,9 @@ class ComparedStoresTest {
                                                 + " json_value(body, '$$.points') + 5)"
                                         : "update profiles set body = json_build_object('points',"
                                                 + " (body->>'points')::int + 5)")
-                        .map(it -> "jdbc:%s://db/shop?user=shop %s".formatted(scheme, it))
+                        .map(it ->
+                                "jdbc:%s://db/shop?user=shop&sslMode=disable %s"
+                                        .formatted(scheme, it))
                         .toArray(String[]::new);
         var libraries =
                 "classPath: target/test-classes, libraries: ['%s'],"

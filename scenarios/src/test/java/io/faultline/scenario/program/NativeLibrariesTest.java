@@ -75,7 +75,7 @@ class NativeLibrariesTest {
             delimiter = '|',
             value = {
                 "codecs | real JNI libraries: lz4-java, snappy-java, zstd-jni",
-                "lucene | simulated C functions: getpagesize",
+                "lucene | simulated C functions: dlsym, getpagesize",
                 "jna    | real JNI libraries: JNA; simulated C functions: dl",
                 "listed | real JNI libraries: brotli"
             })
