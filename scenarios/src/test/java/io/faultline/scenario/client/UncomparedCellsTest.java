@@ -198,7 +198,7 @@ class UncomparedCellsTest {
                         create trigger fill before insert on notes for each row execute function fill();
                         """
                                 .formatted(tables));
-        var insert = "jdbc:%s://db/shop?user=shop insert into ".formatted(scheme);
+        var insert = "jdbc:%s://db/shop?user=shop&sslMode=disable insert into ".formatted(scheme);
 
         assertThat(
                         search(
@@ -236,8 +236,8 @@ class UncomparedCellsTest {
                         search(
                                 "db: { service: postgres, server: { init: schema.sql } }",
                                 "always: [same-effects]",
-                                "jdbc:postgresql://db/shop?user=shop insert into orders values"
-                                        + " (1)"))
+                                "jdbc:postgresql://db/shop?user=shop&sslMode=disable insert into"
+                                        + " orders values (1)"))
                 .containsEntry("POST /send", Status.HELD)
                 .containsEntry("INSERT INTO orders", Status.UNCOMPARED);
     }
