@@ -28,9 +28,14 @@ class HuntTest {
     private static final String GENERAL =
             "{ replace: true, kinds: [crash, network-split, message-delay], faults: 8 }";
 
-    /// A node whose health checks wait behind its requests must be slow.
+    /// A node whose health checks wait behind its requests must be slow. False suspicions come from
+    /// clogged links; splits that happen to silence just half of the shards cannot be shrunk.
     private static final Map<String, String> OTHER_KINDS =
-            Map.of("killed-while-busy", GENERAL.replace("crash,", "crash, slow-node,"));
+            Map.of(
+                    "killed-while-busy",
+                    GENERAL.replace("crash,", "crash, slow-node,"),
+                    "suspects-count-as-lost",
+                    GENERAL.replace("network-split", "clogged-link"));
 
     /// The scenario's own faults at random times.
     private static final String SHAKEN = "{ shake: true, faults: 0 }";

@@ -236,7 +236,7 @@ class SameEffectsTest {
                             main: '%s'
                             classPath: target/test-classes
                             libraries: ['%s']
-                            arguments: [%s, 'jdbc:%s://db/shop?user=shop']
+                            arguments: [%s, 'jdbc:%s://db/shop?user=shop&sslMode=disable']
                         clients:
                           buyer: { main: '%s' }
                         faults: [%s, { episode: 2, at: 1s, for: 1s, crash: { nodes: [db] } }]
