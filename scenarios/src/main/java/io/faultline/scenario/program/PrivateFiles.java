@@ -92,12 +92,11 @@ public final class PrivateFiles {
             return false;
         }
 
-        var source = sourceOf(file);
-        if (source.isPresent() && Files.mismatch(source.get(), file) < 0) {
-            return isPrivate(source.get());
-        }
         // A build can put values of the environment into settings, and a bundler into scripts.
-        return true;
+        var source = sourceOf(file);
+        return source.isEmpty()
+                || Files.mismatch(source.get(), file) >= 0
+                || isPrivate(source.get());
     }
 
     private static boolean hasCredentialName(Path file) {
