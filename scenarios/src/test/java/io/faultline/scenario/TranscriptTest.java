@@ -201,6 +201,8 @@ public class TranscriptTest {
                     copyExample(file.getParent(), "timeouts");
                 } else if (file.endsWith("guide/timeouts.md")) {
                     copyExample(file.resolveSibling("../.."), "timeouts");
+                } else if (file.endsWith("guide/results.md")) {
+                    copyExample(file.resolveSibling("../.."), "protocols/raft");
                 }
                 var page = Golden.read(file);
                 // The plain commands of a page may need the files of its transcript.
@@ -254,6 +256,10 @@ public class TranscriptTest {
                 if (words[0].equals("open")) { // no browser here; but there must be a page
                     if (!Files.exists(Path.of(words.length == 1 ? "out" : words[1]))) {
                         throw new IllegalStateException(command + ": there is no such page");
+                    }
+                } else if (words[0].equals("watch")) { // it never ends; WatchSearchTest runs it
+                    if (!Files.exists(Path.of(words[1]))) {
+                        throw new IllegalStateException(command + ": there is no such scenario");
                     }
                 } else if (Main.run(out, out, words) >= MIN_ERROR_EXIT_CODE) {
                     throw new IllegalStateException(command + " does not work");

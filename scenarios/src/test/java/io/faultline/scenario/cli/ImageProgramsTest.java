@@ -314,7 +314,7 @@ class ImageProgramsTest {
         assertThat(run.code()).as(run.err()).isEqualTo(1);
         assertThat(directory.resolve("out/report.html"))
                 .content()
-                .containsPattern("from client: SADD with \\(ids, [^)]+\\) → 1");
+                .containsPattern("from client(, connection \\d+)?: SADD with \\(ids, [^)]+\\) → 1");
     }
 
     @ParameterizedTest
