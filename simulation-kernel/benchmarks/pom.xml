@@ -40,6 +40,8 @@
         <exclusion><groupId>org.jetbrains.kotlinx</groupId><artifactId>dataframe-csv</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <!-- That of the compiler, in place of the older one of kalasim. -->
+    <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>${kotlin.version}</version></dependency>
     <!-- kalasim uses it, but gets it only through the excluded libraries. -->
     <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-reflect</artifactId><version>${kotlin.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>nl.tudelft.simulation</groupId><artifactId>dsol-core</artifactId><version>${dsol.version}</version></dependency>
