@@ -1,5 +1,7 @@
 package io.faultline.scenario;
 
+import io.faultline.model.runtime.disk.FileTree;
+import io.faultline.scenario.compose.PrivateSettings;
 import io.faultline.scenario.compose.PrivateSources;
 import io.faultline.scenario.entity.EntityDefaults;
 import io.faultline.scenario.entity.SourceReference;
@@ -12,14 +14,23 @@ import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.program.AgentPaths;
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.ImagePaths;
+import io.faultline.scenario.program.PrivateFiles;
+import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramPaths;
+import io.faultline.scenario.service.ServerSettings;
 import io.faultline.toolchain.SourceFile;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Rewrites the program paths in a scenario's YAML text between absolute and relative form. Saved
 /// files use paths relative to their own directory, so that a project can be moved or shared;
@@ -38,6 +49,44 @@ public final class ScenarioPathRewriter {
     /// Makes the paths absolute in a scenario that was read from a directory.
     public static String toAbsolute(Path folder, String scenario) {
         return rewriteAllPaths(scenario, places -> ClassPath.toAbsolute(places, folder));
+    }
+
+    /// The real paths of the programs' files that no result may have a copy of.
+    public static SortedSet<Path> privateFiles(Scenario scenario) throws IOException {
+        var files = PrivateFiles.below(inputPaths(scenario));
+        for (var file :
+                scenario.compose()
+                        .map(it -> PrivateSettings.reread(it, System.getenv()).files())
+                        .orElse(List.of())) {
+            files.add(Path.of(FileTree.canonicalPath(file.toString())));
+        }
+        for (var file : envFiles(ScenarioWriter.write(scenario))) {
+            files.add(Path.of(FileTree.canonicalPath(file)));
+        }
+        files.removeIf(it -> !Files.isRegularFile(it));
+        return files;
+    }
+
+    /// Everything that the programs name by path, except the installations of servers.
+    public static SortedSet<Path> inputPaths(Scenario scenario) {
+        var paths = new TreeSet<Path>();
+        for (var classPath : programPaths(ScenarioWriter.write(scenario))) {
+            Stream.of(classPath.split(File.pathSeparator))
+                    .map(it -> Path.of(it.endsWith("*") ? it.substring(0, it.length() - 1) : it))
+                    .filter(it -> it.isAbsolute() && Files.exists(it))
+                    .forEach(paths::add);
+        }
+        for (var code : scenario.system().code()) {
+            if (code.settings().service().isEmpty() && !code.settings().isCommandOrImage()) {
+                code.allVersions().flatMap(ProgramCode::sourceFiles).forEach(paths::add);
+            }
+            code.settings()
+                    .server()
+                    .flatMap(ServerSettings::path)
+                    .map(Path::of)
+                    .ifPresent(paths::remove);
+        }
+        return paths;
     }
 
     /// The paths and class paths that the programs of a scenario name.

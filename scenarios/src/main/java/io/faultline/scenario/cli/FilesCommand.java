@@ -7,6 +7,7 @@ import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.cli.RunSource.Meant;
 import io.faultline.scenario.execution.FileCopy;
 import io.faultline.scenario.execution.Inspection;
@@ -14,7 +15,6 @@ import io.faultline.scenario.execution.RunExtension;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.log.HostLogs;
 import io.faultline.scenario.program.PrivateFiles;
-import io.faultline.scenario.search.GuidedScenarios;
 import io.faultline.toolchain.Directories;
 
 import picocli.CommandLine.Command;
@@ -139,7 +139,7 @@ final class FilesCommand extends Subcommand {
                 at == null
                         ? FileCopy.aroundCrash(host, crash, part)
                         : FileCopy.atTime(host, SimTime.of(at), part);
-        var privateFiles = GuidedScenarios.privateFiles(meant.scenario());
+        var privateFiles = ScenarioPathRewriter.privateFiles(meant.scenario());
         Run run;
         try (var watch =
                 new Watch(meant.scenario().phases().end(), err, progress.progressStyle())) {

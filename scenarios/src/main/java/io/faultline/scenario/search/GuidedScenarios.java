@@ -1,7 +1,6 @@
 package io.faultline.scenario.search;
 
 import io.faultline.model.effect.Difference;
-import io.faultline.model.runtime.disk.FileTree;
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
@@ -11,24 +10,15 @@ import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Guidance;
-import io.faultline.scenario.compose.PrivateSettings;
 import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.program.InputCopies;
-import io.faultline.scenario.program.PrivateFiles;
-import io.faultline.scenario.program.ProgramCode;
-import io.faultline.scenario.service.ServerSettings;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Writes a reproducing scenario file for each failing or inconclusive run of a coverage-guided
 /// search. Copies the programs' inputs next to the file, so that its directory can be moved.
@@ -103,51 +93,13 @@ public final class GuidedScenarios {
         if (inputs == null) {
             inputs =
                     new InputCopies(
-                            inputPaths(baseScenario.scenario()),
-                            privateFiles(baseScenario.scenario()));
+                            ScenarioPathRewriter.inputPaths(baseScenario.scenario()),
+                            ScenarioPathRewriter.privateFiles(baseScenario.scenario()));
         }
         inputs.writeTo(Files.createDirectories(place));
         if (settings.isPresent()) {
             write(baseScenario.withOverrides(settings.get()), place);
         }
-    }
-
-    /// The real paths of the programs' files that no result may have a copy of.
-    public static SortedSet<Path> privateFiles(Scenario scenario) throws IOException {
-        var files = PrivateFiles.below(inputPaths(scenario));
-        for (var file :
-                scenario.compose()
-                        .map(it -> PrivateSettings.reread(it, System.getenv()).files())
-                        .orElse(List.of())) {
-            files.add(Path.of(FileTree.canonicalPath(file.toString())));
-        }
-        for (var file : ScenarioPathRewriter.envFiles(ScenarioWriter.write(scenario))) {
-            files.add(Path.of(FileTree.canonicalPath(file)));
-        }
-        files.removeIf(it -> !Files.isRegularFile(it));
-        return files;
-    }
-
-    /// Everything that the programs name by path, except the installations of servers.
-    private static SortedSet<Path> inputPaths(Scenario scenario) {
-        var paths = new TreeSet<Path>();
-        for (var classPath : ScenarioPathRewriter.programPaths(ScenarioWriter.write(scenario))) {
-            Stream.of(classPath.split(File.pathSeparator))
-                    .map(it -> Path.of(it.endsWith("*") ? it.substring(0, it.length() - 1) : it))
-                    .filter(it -> it.isAbsolute() && Files.exists(it))
-                    .forEach(paths::add);
-        }
-        for (var code : scenario.system().code()) {
-            if (code.settings().service().isEmpty() && !code.settings().isCommandOrImage()) {
-                code.allVersions().flatMap(ProgramCode::sourceFiles).forEach(paths::add);
-            }
-            code.settings()
-                    .server()
-                    .flatMap(ServerSettings::path)
-                    .map(Path::of)
-                    .ifPresent(paths::remove);
-        }
-        return paths;
     }
 
     /// Keeps the user's text and its parameters, so that `--set` can try a fix. If that text means
