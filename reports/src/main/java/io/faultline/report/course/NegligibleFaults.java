@@ -1,6 +1,5 @@
 package io.faultline.report.course;
 
-import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.Trace;
@@ -141,11 +140,7 @@ public final class NegligibleFaults {
         if (hidden.isEmpty()) {
             return trace;
         }
-        var copy = new Retelling();
-        for (var entry : trace) {
-            copy.add(entry, hidden.get(entry.index()) ? new Hidden(entry.what()) : entry.what());
-        }
-        Annotation.in(trace, Object.class).forEach(it -> it.attachTo(copy.trace()));
-        return copy.trace();
+        return Retelling.of(
+                trace, it -> hidden.get(it.index()) ? new Hidden(it.what()) : it.what());
     }
 }

@@ -79,7 +79,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
                                 timeout,
                                 watcher)
                         : runBaseline(calm, Alteration.NONE, engine, timeout, watcher);
-        callReader.ifPresent(it -> baseline.map(Run::result).ifPresent(it));
+        callReader.ifPresent(it -> baseline.map(Run::unmasked).ifPresent(it));
         return baseline.flatMap(run ->
                 findSafetyViolation(scenario, run)
                         .map(it -> new BaselineFailure(calm, describeResult(it), true))
@@ -183,7 +183,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     private static List<CheckId> faultDependentChecks(Scenario scenario, Run run) {
         return scenario.faults().isEmpty()
                 ? List.of()
-                : scenario.expect().judge(run.result().trace(), scenario.phases()).stream()
+                : scenario.expect().judge(run.remains().trace(), scenario.phases()).stream()
                         .map(it -> CheckKind.OBSERVATION.idWithKey(it.expected()))
                         .toList();
     }

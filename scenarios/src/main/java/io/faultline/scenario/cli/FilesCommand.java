@@ -177,7 +177,7 @@ final class FilesCommand extends Subcommand {
 
     private DiskLoss diskLossAtCrash(Run run) {
         var losses =
-                run.remains().diskLosses().stream().filter(it -> it.host().equals(host)).toList();
+                run.result().diskLosses().stream().filter(it -> it.host().equals(host)).toList();
         if (crash > losses.size()) {
             throw new UsageException(
                     "%s had %s in this run; got --crash %s. A kill or stop discards nothing: use --at"

@@ -148,7 +148,7 @@ public final class PrivateValues {
     }
 
     /// The values to which the settings of a program refer.
-    static Stream<String> valuesOf(ProgramSettings settings) {
+    public static Stream<String> valuesOf(ProgramSettings settings) {
         return textsIn(settings)
                 .flatMap(it -> Reference.parse(it).flatMap(PrivateValues::find).stream());
     }

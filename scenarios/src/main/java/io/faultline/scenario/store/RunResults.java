@@ -33,7 +33,7 @@ public final class RunResults {
                         () ->
                                 HostLogs.write(
                                         result.trace(),
-                                        run.remains().diskLosses(),
+                                        result.diskLosses(),
                                         result.entityDetails().isPresent(),
                                         directory),
                         () ->
