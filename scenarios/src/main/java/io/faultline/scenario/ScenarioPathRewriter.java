@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,15 +55,11 @@ public final class ScenarioPathRewriter {
     /// The real paths of the programs' files that no result may have a copy of.
     public static SortedSet<Path> privateFiles(Scenario scenario) throws IOException {
         var files = PrivateFiles.below(inputPaths(scenario));
-        for (var file :
-                scenario.compose()
-                        .map(it -> PrivateSettings.reread(it, System.getenv()).files())
-                        .orElse(List.of())) {
-            files.add(Path.of(FileTree.canonicalPath(file.toString())));
-        }
-        for (var file : envFiles(ScenarioWriter.write(scenario))) {
-            files.add(Path.of(FileTree.canonicalPath(file)));
-        }
+        var named = pathsOf(scenario, ScenarioPathRewriter::rewriteEnvFiles);
+        scenario.compose()
+                .map(it -> PrivateSettings.reread(it, System.getenv()).files())
+                .ifPresent(all -> all.forEach(it -> named.add(it.toString())));
+        named.forEach(it -> files.add(Path.of(FileTree.canonicalPath(it))));
         files.removeIf(it -> !Files.isRegularFile(it));
         return files;
     }
@@ -70,7 +67,7 @@ public final class ScenarioPathRewriter {
     /// Everything that the programs name by path, except the installations of servers.
     public static SortedSet<Path> inputPaths(Scenario scenario) {
         var paths = new TreeSet<Path>();
-        for (var classPath : programPaths(ScenarioWriter.write(scenario))) {
+        for (var classPath : pathsOf(scenario, ScenarioPathRewriter::rewritePaths)) {
             Stream.of(classPath.split(File.pathSeparator))
                     .map(it -> Path.of(it.endsWith("*") ? it.substring(0, it.length() - 1) : it))
                     .filter(it -> it.isAbsolute() && Files.exists(it))
@@ -89,23 +86,12 @@ public final class ScenarioPathRewriter {
         return paths;
     }
 
-    /// The paths and class paths that the programs of a scenario name.
-    public static List<String> programPaths(String scenario) {
+    /// The paths that a rewriting of a scenario comes across.
+    private static List<String> pathsOf(
+            Scenario scenario, BiConsumer<String, UnaryOperator<String>> rewriting) {
         var paths = new ArrayList<String>();
-        rewritePaths(
-                scenario,
-                path -> {
-                    paths.add(path);
-                    return path;
-                });
-        return paths;
-    }
-
-    /// The env files to which the references of a scenario lead.
-    public static List<String> envFiles(String scenario) {
-        var paths = new ArrayList<String>();
-        rewriteEnvFiles(
-                scenario,
+        rewriting.accept(
+                ScenarioWriter.write(scenario),
                 path -> {
                     paths.add(path);
                     return path;

@@ -5,6 +5,7 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.campaign.PlanNormalizer;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Writes tuned or calibrated values into the text of a hand-written scenario file, preserving its
@@ -143,15 +143,9 @@ public final class ScenarioTextEditor {
                             .read(new Source("tuned", text), Map.of())
                             .buildPrograms()
                             .scenario();
-            return withoutComments(ScenarioWriter.write(read)).equals(withoutComments(scenario));
+            return PlanNormalizer.equalIgnoringComments(ScenarioWriter.write(read), scenario);
         } catch (ScenarioException e) {
             return false;
         }
-    }
-
-    private static String withoutComments(String scenario) {
-        return scenario.lines()
-                .dropWhile(line -> line.startsWith("#"))
-                .collect(Collectors.joining("\n"));
     }
 }
