@@ -5,7 +5,6 @@ import io.faultline.kernel.Retelling;
 import io.faultline.kernel.Trace;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.history.DiskLoss;
-import io.faultline.model.history.DiskLoss.LostWrite;
 import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
 import io.faultline.model.observation.ProgramObserved.SubprocessExited;
@@ -21,30 +20,30 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Masks text from [PrivateValues] and private files in a run that has been judged. Programs put
 /// secrets into files of settings, command lines, routes and file names.
-///
-/// A program may use any part of a file, and a quote may end within a value. So texts are compared
-/// by their pieces of up to eight bytes, each packed into a `long`.
 final class PrivateWords {
 
     private static final String MASK = "(private)";
 
     /// Shorter values, such as `1` or `on`, are in most texts by chance.
-    private static final int MIN_BITS = 4 * Byte.SIZE;
+    private static final int MIN_LENGTH = 4;
 
+    private static final int MAX_LENGTH = 8;
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /// How quotes show the bytes of characters beyond ASCII.
-    private static final Pattern ESCAPE = Pattern.compile("\\\\x([89a-f]\\p{XDigit})");
+    /// A program may use any part of a file, and a quote may end within a value. So pieces are
+    /// enough: of each long word, of a whole short one, or the beginning of a value with symbols.
+    private static final List<Pattern> PIECES =
+            List.of(
+                    Pattern.compile("(\\p{Alnum}{8}|(?<!\\p{Alnum})\\p{Alnum}{4,7})"),
+                    Pattern.compile("(?<![^\\s=:\"'])(?=([!-~&&[^\"'\\\\]]{4,8}))"));
 
     /// An argument or a segment of a path.
     private static final Pattern WORD = Pattern.compile("[^\\s/']+");
@@ -57,12 +56,11 @@ final class PrivateWords {
                     SystemCallObserved.class,
                     FileCallStalled.class);
 
-    /// The pieces of the run's texts. No others are kept of a file, which may be large.
-    private final Set<Long> used = new HashSet<>();
+    /// The shortest pieces of the run's texts. A file may be large, so only what fits them is kept.
+    private final Set<String> used = new HashSet<>();
 
-    private final Set<Long> found = new HashSet<>();
+    private final Set<String> found = new HashSet<>();
     private String scenarioText = "";
-    private long lastBytes;
 
     PrivateWords(Scenario scenario, Trace trace, List<DiskLoss> losses) {
         Stream.concat(
@@ -71,12 +69,11 @@ final class PrivateWords {
                 .flatMap(it -> Stream.of(RecordCopier.components((Record) it)))
                 .filter(String.class::isInstance)
                 .distinct()
-                .forEach(it -> piecesOf((String) it).forEach(used::add));
+                .forEach(it -> piecesOf((String) it, MIN_LENGTH).forEach(used::add));
         if (!used.isEmpty() && scenario.system() instanceof Programs programs) {
             scenarioText = ScenarioWriter.write(scenario);
             programs.programs().values().stream()
                     .flatMap(PrivateValues::valuesOf)
-                    .map(it -> (it + " ").getBytes(StandardCharsets.UTF_8))
                     .forEach(this::read);
             Unchecked.run(() -> readPrivateFiles(scenario));
         }
@@ -85,56 +82,25 @@ final class PrivateWords {
     private void readPrivateFiles(Scenario scenario) throws IOException {
         for (var file : ScenarioPathRewriter.privateFiles(scenario)) {
             try (var in = Files.newInputStream(file)) {
-                for (byte[] bytes; (bytes = in.readNBytes(BUFFER_BYTES)).length > 0; ) {
-                    read(bytes);
+                var text = "";
+                for (byte[] bytes; (bytes = in.readNBytes(BUFFER_BYTES)).length > 0; read(text)) {
+                    text = text.substring(Math.max(0, text.length() - MAX_LENGTH));
+                    text += new String(bytes, StandardCharsets.ISO_8859_1);
                 }
             }
-            read(new byte[1]); // This ends its last word.
         }
     }
 
-    /// A piece of less than eight bytes counts only if it lies between separators.
-    private void read(byte[] bytes) {
-        for (byte next : bytes) {
-            for (int bits = MIN_BITS; bits < Long.SIZE && isSeparator(next); bits += Byte.SIZE) {
-                if (isSeparator((byte) (lastBytes >>> bits))) {
-                    find(lastBytes & (1L << bits) - 1);
-                }
-            }
-            lastBytes = next >= 0 && next <= ' ' ? 0 : lastBytes << Byte.SIZE | next & 0xff;
-            if (lastBytes >>> Long.SIZE - Byte.SIZE != 0) {
-                find(lastBytes);
-            }
-        }
+    private void read(String text) {
+        PIECES.stream()
+                .flatMap(it -> it.matcher(text).results().map(piece -> piece.group(1)))
+                .filter(it -> piecesOf(it, MIN_LENGTH).allMatch(used::contains))
+                .forEach(found::add);
     }
 
-    private static boolean isSeparator(byte character) {
-        return character >= 0 && !Character.isLetterOrDigit(character);
-    }
-
-    private void find(long piece) {
-        if (used.contains(piece)) {
-            found.add(piece);
-        }
-    }
-
-    private static LongStream piecesOf(String text) {
-        var pieces = LongStream.builder();
-        var bytes = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-        long last = 0;
-        for (char next : ESCAPE.matcher(bytes).replaceAll(PrivateWords::unescape).toCharArray()) {
-            last = last << Byte.SIZE | next;
-            for (int bits = MIN_BITS;
-                    bits <= Long.SIZE && last >>> bits - Byte.SIZE != 0;
-                    bits += Byte.SIZE) {
-                pieces.add(last & -1L >>> Long.SIZE - bits);
-            }
-        }
-        return pieces.build();
-    }
-
-    private static String unescape(MatchResult escape) {
-        return Character.toString(HexFormat.fromHexDigits(escape.group(1)));
+    private static Stream<String> piecesOf(String text, int length) {
+        return IntStream.rangeClosed(length, text.length())
+                .mapToObj(end -> text.substring(end - length, end));
     }
 
     /// A copy of a trace, a verdict, the losses of disks, or a part of these.
@@ -149,13 +115,8 @@ final class PrivateWords {
             case List<?> list -> list.stream().map(this::copyOf).toList();
             case String text ->
                     WORD.matcher(text).replaceAll(it -> isPrivate(it.group()) ? MASK : "$0");
-            case LostWrite write ->
-                    RecordCopier.in(
-                            write,
-                            "file",
-                            copyOf(write.file()),
-                            "data",
-                            isPrivate(write.data()) ? MASK : write.data());
+            case DiskLoss.LostWrite write when isPrivate(write.data()) ->
+                    copyOfParts(RecordCopier.in(write, "data", MASK));
             case DiskLoss loss -> RecordCopier.in(loss, "changes", copyOf(loss.changes()));
             case Verdict _, Judgement _, Note _, DiskLoss.Change _ -> copyOfParts((Record) value);
             case Record event when EVENTS.stream().anyMatch(it -> it.isInstance(event)) ->
@@ -171,6 +132,8 @@ final class PrivateWords {
 
     /// Results have the scenario anyway, and its words are what a reader goes by.
     private boolean isPrivate(String text) {
-        return piecesOf(text).anyMatch(found::contains) && !scenarioText.contains(text);
+        return IntStream.rangeClosed(MIN_LENGTH, MAX_LENGTH)
+                        .anyMatch(length -> piecesOf(text, length).anyMatch(found::contains))
+                && !scenarioText.contains(text);
     }
 }

@@ -224,6 +224,94 @@ class SecretsTest {
     }
 
     @Test
+    void aLostWriteIsNotQuotedIfItHasTextFromAPrivateFile() throws IOException {
+        plant(".env", "KEY=SECRET\nPIN=4711\nODD=a!b@c#d$e");
+        // The secret lies across the end of the first block that is read.
+        plant("local.txt", " ".repeat(65_533) + MARK + "Late");
+        plant(
+                "start.sh",
+                """
+                cat .env > app.conf; . ./.env
+                echo "password: $KEY" > a; echo "pin $PIN" > b; tail -c 9 .env > c
+                tail -c 10 local.txt > d; echo harmless > e; echo x > "of-$KEY"; mkdir "in-$KEY"
+                exec sleep 99
+                """);
+        plant(
+                "shop.yaml",
+                """
+                apiVersion: faultline/v2
+                name: shop
+                programs: { app: { command: [sh, start.sh] } }
+                phases: { chaos: 3s, quiet: 1s, verify: 1s }
+                faults: [{ at: 1s, for: 1s, crash: { nodes: [app] } }]
+                expect: { observed: [{ program-started: {}, count: 1 }] }
+                """);
+
+        var output = run(project, Map.of(), "run shop.yaml --out out/run", "explain out/run");
+
+        assertThat(output).contains("run exits with 1").doesNotContain(MARK);
+        assertThat(project.resolve("out/run/hosts/app/crash-1.txt"))
+                .content()
+                .contains("\"(private)\"", "/app/(private): lost creation", "harmless")
+                .doesNotContain("4711", "a!b@c");
+        assertThat(filesWithSecrets()).isEmpty();
+    }
+
+    /// The secrets have no digits, because a segment of a route that has one is never recorded.
+    @Test
+    void commandsRoutesAndFileNamesAreMaskedAndKeepTheirFingerprint() throws IOException {
+        plant("conf/local.txt", MARK + "File");
+        plant(
+                "Bot.java",
+                """
+                import java.nio.file.*;
+
+                public class Bot {
+                    public static void main(String[] arguments) throws Exception {
+                        var server = com.sun.net.httpserver.HttpServer.create(new java.net.InetSocketAddress(80), 0);
+                        server.createContext("/", it -> { it.sendResponseHeaders(204, -1); it.close(); });
+                        server.start();
+                        if (arguments.length == 0) return;
+                        Thread.sleep(200);
+                        for (var key : new String[] {arguments[0], Files.readString(Path.of("local.txt"))}) {
+                            Files.writeString(Path.of("of-" + key), "password: " + key);
+                            new ProcessBuilder("sh", "-c", "notify --key=" + key).start().waitFor();
+                            java.net.URI.create("http://api/bot" + key + "/send?api_key=" + key).toURL().openStream().close();
+                        }
+                    }
+                }
+                """);
+        plant(
+                "shop.yaml",
+                """
+                apiVersion: faultline/v2
+                name: shop
+                programs:
+                  api: { main: Bot.java }
+                  bot: { main: Bot.java, files: conf, arguments: ["private:current:TOKEN"] }
+                phases: { chaos: 3s, quiet: 1s, verify: 1s }
+                faults: [{ at: 1s, for: 1s, crash: { nodes: [bot] } }]
+                observe: { systemCalls: true }
+                expect: { observed: [{ call-sent: { call: /bot.*File/ }, count: 2 }] }
+                """);
+        var environment = Map.of("TOKEN", MARK + "Token");
+
+        var output = run(project, environment, "run shop.yaml --out out/run", "logs out/run");
+
+        assertThat(output).contains("run exits with 0").doesNotContain(MARK);
+        assertThat(project.resolve("out/run/events.ndjson"))
+                .content()
+                .contains("GET /(private)/send", "notify (private)", "/(private)\"");
+        assertThat(project.resolve("out/run/hosts/bot/crash-1.txt"))
+                .content()
+                .contains("\"(private)\"");
+        assertThat(filesWithSecrets()).isEmpty();
+
+        plant(".gitignore", "");
+        assertThat(run(project, environment, "replay out/run")).contains("replay exits with 0");
+    }
+
+    @Test
     void aDraftInASubprojectRefersToTheEnvFileOfItsRepository() throws IOException {
         InstalledPrograms.assumeInstalled("node");
         plant(".env", "KEY=SECRET");
