@@ -1,5 +1,6 @@
 package io.faultline.report.verdict;
 
+import io.faultline.model.RecordCopier;
 import io.faultline.report.invariant.history.Anomaly;
 import io.faultline.report.text.Printable;
 
@@ -104,16 +105,7 @@ public record Judgement(
 
     /// The same result, blaming some hosts.
     public Judgement about(Collection<String> blamed) {
-        return new Judgement(
-                check,
-                concern,
-                answer,
-                finding,
-                witness,
-                Set.copyOf(blamed),
-                anomaly,
-                summary,
-                watched);
+        return RecordCopier.in(this, "hosts", Set.copyOf(blamed));
     }
 
     /// The same result with the observation that shows it.
@@ -124,16 +116,7 @@ public record Judgement(
 
     /// The same result with the anomaly behind it, whose hosts it blames.
     public Judgement showing(Anomaly found) {
-        return new Judgement(
-                check,
-                concern,
-                answer,
-                finding,
-                witness,
-                found.hosts(),
-                Optional.of(found),
-                summary,
-                watched);
+        return RecordCopier.in(this, "hosts", found.hosts(), "anomaly", Optional.of(found));
     }
 
     /// The same result with more or fewer details. Its summary stays.
