@@ -7,8 +7,7 @@ import io.faultline.model.RecordCopier;
 import io.faultline.model.history.DiskLoss;
 import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
-import io.faultline.model.observation.ProgramObserved.SubprocessExited;
-import io.faultline.model.observation.ProgramObserved.SubprocessNotFound;
+import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.SystemCallObserved;
 import io.faultline.report.Unchecked;
 import io.faultline.report.verdict.Judgement;
@@ -19,48 +18,45 @@ import io.faultline.scenario.program.PrivateValues;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Masks text from [PrivateValues] and private files in a run that has been judged. Programs put
 /// secrets into files of settings, command lines, routes and file names.
+///
+/// A program may use any part of a file, and a quote may end within a value. So texts are compared
+/// by their pieces of up to eight ASCII characters, each packed into a `long` for speed.
 final class PrivateWords {
 
     private static final String MASK = "(private)";
+    private static final int BUFFER_BYTES = 1 << 16;
+    private static final int FILTER_PRIME = 16_777_213;
 
     /// Shorter values, such as `1` or `on`, are in most texts by chance.
-    private static final int MIN_LENGTH = 4;
-
-    private static final int MAX_LENGTH = 8;
-    private static final int BUFFER_BYTES = 1 << 16;
-
-    /// A program may use any part of a file, and a quote may end within a value. So pieces are
-    /// enough: of each long word, of a whole short one, or the beginning of a value with symbols.
-    private static final List<Pattern> PIECES =
-            List.of(
-                    Pattern.compile("(\\p{Alnum}{8}|(?<!\\p{Alnum})\\p{Alnum}{4,7})"),
-                    Pattern.compile("(?<![^\\s=:\"'])(?=([!-~&&[^\"'\\\\]]{4,8}))"));
+    private static final int MIN_BITS = 4 * Byte.SIZE;
 
     /// An argument or a segment of a path.
     private static final Pattern WORD = Pattern.compile("[^\\s/']+");
 
     private static final List<Class<? extends Observation>> EVENTS =
             List.of(
-                    SubprocessExited.class,
-                    SubprocessNotFound.class,
+                    ProgramObserved.SubprocessExited.class,
+                    ProgramObserved.SubprocessNotFound.class,
                     CallObserved.class,
                     SystemCallObserved.class,
                     FileCallStalled.class);
 
-    /// The shortest pieces of the run's texts. A file may be large, so only what fits them is kept.
-    private final Set<String> used = new HashSet<>();
-
-    private final Set<String> found = new HashSet<>();
+    private final Set<Long> found = new HashSet<>();
     private String scenarioText = "";
+    private long last;
+
+    /// The hashes of the run's pieces. Only those that fit are kept of a file, which may be large.
+    private final BitSet used = new BitSet();
 
     PrivateWords(Scenario scenario, Trace trace, List<DiskLoss> losses) {
         Stream.concat(
@@ -68,13 +64,12 @@ final class PrivateWords {
                         losses.stream().flatMap(it -> it.changes().stream()))
                 .flatMap(it -> Stream.of(RecordCopier.components((Record) it)))
                 .filter(String.class::isInstance)
-                .distinct()
-                .forEach(it -> piecesOf((String) it, MIN_LENGTH).forEach(used::add));
+                .flatMapToLong(it -> piecesOf((String) it))
+                .forEach(it -> used.set(Math.floorMod(it, FILTER_PRIME)));
         if (!used.isEmpty() && scenario.system() instanceof Programs programs) {
             scenarioText = ScenarioWriter.write(scenario);
-            programs.programs().values().stream()
-                    .flatMap(PrivateValues::valuesOf)
-                    .forEach(this::read);
+            var values = programs.programs().values().stream().flatMap(PrivateValues::valuesOf);
+            values.forEach(it -> read((it + " ").getBytes(StandardCharsets.UTF_8)));
             Unchecked.run(() -> readPrivateFiles(scenario));
         }
     }
@@ -82,25 +77,51 @@ final class PrivateWords {
     private void readPrivateFiles(Scenario scenario) throws IOException {
         for (var file : ScenarioPathRewriter.privateFiles(scenario)) {
             try (var in = Files.newInputStream(file)) {
-                var text = "";
-                for (byte[] bytes; (bytes = in.readNBytes(BUFFER_BYTES)).length > 0; read(text)) {
-                    text = text.substring(Math.max(0, text.length() - MAX_LENGTH));
-                    text += new String(bytes, StandardCharsets.ISO_8859_1);
+                for (byte[] bytes; (bytes = in.readNBytes(BUFFER_BYTES)).length > 0; ) {
+                    read(bytes);
                 }
             }
+            read(new byte[1]); // This ends its last word.
         }
     }
 
-    private void read(String text) {
-        PIECES.stream()
-                .flatMap(it -> it.matcher(text).results().map(piece -> piece.group(1)))
-                .filter(it -> piecesOf(it, MIN_LENGTH).allMatch(used::contains))
-                .forEach(found::add);
+    /// Fewer than eight characters count only if they are not part of a longer word.
+    private void read(byte[] bytes) {
+        for (byte next : bytes) {
+            for (int bits = MIN_BITS;
+                    !Character.isLetterOrDigit(next) && bits < Long.SIZE;
+                    bits += Byte.SIZE) {
+                if (!Character.isLetterOrDigit((byte) (last >>> bits))) {
+                    keepIfUsed(bits);
+                }
+            }
+            last = next <= ' ' ? 0 : last << Byte.SIZE | next;
+            keepIfUsed(Long.SIZE);
+        }
     }
 
-    private static Stream<String> piecesOf(String text, int length) {
-        return IntStream.rangeClosed(length, text.length())
-                .mapToObj(end -> text.substring(end - length, end));
+    private void keepIfUsed(int bits) {
+        long piece = tail(last, bits);
+        if (piece != 0 && used.get(Math.floorMod(piece, FILTER_PRIME))) {
+            found.add(piece);
+        }
+    }
+
+    /// Zero if there are fewer characters.
+    private static long tail(long bytes, int bits) {
+        return bytes >>> bits - Byte.SIZE == 0 ? 0 : bytes & -1L >>> Long.SIZE - bits;
+    }
+
+    private static LongStream piecesOf(String text) {
+        var pieces = LongStream.builder();
+        long bytes = 0;
+        for (byte next : text.getBytes(StandardCharsets.US_ASCII)) {
+            bytes = bytes << Byte.SIZE | next;
+            for (int bits = MIN_BITS; bits <= Long.SIZE; bits += Byte.SIZE) {
+                pieces.add(tail(bytes, bits));
+            }
+        }
+        return pieces.build();
     }
 
     /// A copy of a trace, a verdict, the losses of disks, or a part of these.
@@ -132,8 +153,6 @@ final class PrivateWords {
 
     /// Results have the scenario anyway, and its words are what a reader goes by.
     private boolean isPrivate(String text) {
-        return IntStream.rangeClosed(MIN_LENGTH, MAX_LENGTH)
-                        .anyMatch(length -> piecesOf(text, length).anyMatch(found::contains))
-                && !scenarioText.contains(text);
+        return piecesOf(text).anyMatch(found::contains) && !scenarioText.contains(text);
     }
 }
