@@ -97,7 +97,7 @@ final class BuildStage {
             }
         }
         resolveDrivers(programs, scenario);
-        failOnProblems();
+        ScenarioException.throwIfAny(problems);
         return programs;
     }
 
@@ -121,7 +121,7 @@ final class BuildStage {
             }
             resolveDrivers(programs, scenario);
         }
-        failOnProblems();
+        ScenarioException.throwIfAny(problems);
     }
 
     private boolean resolveSharedLibraries(Programs programs) {
@@ -244,11 +244,5 @@ final class BuildStage {
 
     private Optional<Place> firstLocation(Stream<String> paths) {
         return paths.flatMap(path -> locations.of(path).stream()).findFirst();
-    }
-
-    private void failOnProblems() {
-        if (!problems.isEmpty()) {
-            throw ScenarioException.invalid(problems);
-        }
     }
 }

@@ -70,9 +70,7 @@ final class MethodNameCheck {
                     .ifPresent(
                             it -> problems.add(places.nearestPosition("thresholds." + metric), it));
         }
-        if (!problems.isEmpty()) {
-            throw ScenarioException.invalid(problems);
-        }
+        ScenarioException.throwIfAny(problems);
     }
 
     private void check(Pattern<?> pattern, String path) {

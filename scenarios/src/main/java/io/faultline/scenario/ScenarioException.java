@@ -23,6 +23,12 @@ public final class ScenarioException extends RuntimeException {
         return new ScenarioException(problems.sorted(), false);
     }
 
+    public static void throwIfAny(Problems problems) {
+        if (!problems.isEmpty()) {
+            throw invalid(problems);
+        }
+    }
+
     /// A scenario that cannot be found or read.
     ///
     /// @param input what was taken for its name or its file

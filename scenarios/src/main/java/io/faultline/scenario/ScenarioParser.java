@@ -124,12 +124,9 @@ public final class ScenarioParser {
             throw ScenarioException.invalid(problems);
         }
         var read = YamlReader.read(source.name(), source.text(), problems);
-        if (read.isEmpty()) {
-            throw ScenarioException.invalid(problems);
-        }
-        if (!(read.get() instanceof Mapping mapping)) {
-            problems.add(
-                    read.get().place(), "a scenario must be a mapping; got " + read.get().noun());
+        var tree = read.orElseThrow(() -> ScenarioException.invalid(problems));
+        if (!(tree instanceof Mapping mapping)) {
+            problems.add(tree.place(), "a scenario must be a mapping; got " + tree.noun());
             throw ScenarioException.invalid(problems);
         }
         if (mapping.get("services").isPresent() && mapping.get(API_VERSION).isEmpty()) {
@@ -156,9 +153,7 @@ public final class ScenarioParser {
         var whole = withRoundTrips(withPrograms(preset, inputs), inputs, problems);
         var scenario = binder.bind(Scenario.class, V1Migration.apply(whole), "scenario");
         new ScenarioChecks(binder.bindings(), vocabulary, problems).checkFileNames();
-        if (!problems.isEmpty()) {
-            throw ScenarioException.invalid(problems);
-        }
+        ScenarioException.throwIfAny(problems);
         return new ParsedScenario(
                 scenario.orElseThrow(),
                 SettingLocations.of(whole),

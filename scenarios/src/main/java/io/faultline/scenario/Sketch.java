@@ -106,7 +106,7 @@ public record Sketch(Mapping tree, Optional<Source> file) {
     public Sketch with(String path, String text) {
         var problems = new Problems();
         var value = YamlReader.read(path, text, problems);
-        complainOf(problems);
+        ScenarioException.throwIfAny(problems);
         return put(path, value.orElseThrow());
     }
 
@@ -283,7 +283,7 @@ public record Sketch(Mapping tree, Optional<Source> file) {
     private Sketch put(String path, Yaml value) {
         var problems = new Problems();
         var changed = ScenarioParser.OVERRIDES.put(tree, path, value, Place.whole(path), problems);
-        complainOf(problems);
+        ScenarioException.throwIfAny(problems);
         return new Sketch(changed, file);
     }
 
@@ -295,14 +295,8 @@ public record Sketch(Mapping tree, Optional<Source> file) {
                     read.get().place(),
                     "'%s' must be a mapping; got %s".formatted(name, read.get().noun()));
         }
-        complainOf(problems);
+        ScenarioException.throwIfAny(problems);
         return (Mapping) read.orElseThrow();
-    }
-
-    private static void complainOf(Problems problems) {
-        if (!problems.isEmpty()) {
-            throw ScenarioException.invalid(problems);
-        }
     }
 
     private static Scalar text(String text) {

@@ -5,17 +5,12 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
-import io.faultline.model.observation.Observed.NodeCrashed;
-import io.faultline.model.observation.Observed.NodePaused;
-import io.faultline.model.observation.Observed.NodeRestarted;
-import io.faultline.model.observation.Observed.NodeResumed;
-import io.faultline.model.observation.Observed.NodeStopped;
-import io.faultline.model.observation.Observed.NodeWiped;
 import io.faultline.model.observation.SocketObserved.AddressChanged;
 import io.faultline.model.observation.SocketObserved.AliasMoved;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.report.text.LogLevel;
+import io.faultline.report.timeline.HostReader;
 
 /// One line in the merged log of all simulated hosts: either program output, or an event such as a
 /// crash or the start of a fault.
@@ -52,19 +47,13 @@ record LogLine(
     /// The host on which something was observed; empty for a fault.
     static String host(Trace.Entry entry) {
         return switch (entry.what()) {
-            case NodeCrashed(var node) -> node.name();
-            case NodeStopped(var node) -> node.name();
-            case NodePaused(var node) -> node.name();
-            case NodeResumed(var node) -> node.name();
-            case NodeRestarted(var node, _) -> node.name();
-            case NodeWiped(var node) -> node.name();
             case AddressChanged(var node, _) -> node.name();
             case AliasMoved(_, var node) -> node.name();
             case ConnectionDisrupted hit -> hit.node().name();
             case ConnectionFailed failed -> failed.node().name();
             case FileCallStalled stalled -> stalled.node().name();
             case FaultInjected _, FaultHealed _ -> "";
-            default -> entry.actor();
+            default -> HostReader.hostOf(entry);
         };
     }
 }

@@ -104,26 +104,18 @@ final class TrainingRun {
                 var file =
                         Files.writeString(
                                 folder.resolve(BUNDLED_SCENARIO_NAME + ".yaml"), scenario);
-                var nowhere = new PrintWriter(new StringWriter());
                 var results = folder.resolve(BUNDLED_SCENARIO_NAME).toString();
-                int code = Main.run(nowhere, nowhere, "run", file.toString(), "--out", results);
-                Main.run(nowhere, nowhere, "check", BUNDLED_SCENARIO_NAME);
+                int code = runSilently("run", file.toString(), "--out", results);
+                runSilently("check", BUNDLED_SCENARIO_NAME);
                 var search = folder.resolve("search").toString();
-                Main.run(
-                        nowhere,
-                        nowhere,
-                        "search",
-                        BUNDLED_SCENARIO_NAME,
-                        "--seeds=1..2",
-                        "--out",
-                        search);
+                runSilently("search", BUNDLED_SCENARIO_NAME, "--seeds=1..2", "--out", search);
                 var programs =
                         Files.writeString(folder.resolve("programs.yaml"), PROGRAMS_SCENARIO);
-                Main.run(nowhere, nowhere, "check", programs.toString());
-                trainOnEntities(folder, nowhere);
+                runSilently("check", programs.toString());
+                trainOnEntities(folder);
                 new ResultsIndex(folder).write();
                 if (Boolean.getBoolean(WITH_WORKERS_PROPERTY)) {
-                    trainOnPrograms(Files.createDirectory(folder.resolve("training")), nowhere);
+                    trainOnPrograms(Files.createDirectory(folder.resolve("training")));
                 }
                 return code;
             } finally {
@@ -134,31 +126,22 @@ final class TrainingRun {
         }
     }
 
-    /// Compiles the templates of `init`, and searches them as they are and with a defect.
-    private static void trainOnEntities(Path folder, PrintWriter nowhere) {
-        var register = folder.resolve("register");
-        Main.run(nowhere, nowhere, "init", "--entities", register.toString());
-        var file = register.resolve("my-protocol.yaml").toString();
-        Main.run(
-                nowhere,
-                nowhere,
-                "search",
-                file,
-                ENTITY_SEEDS,
-                "--set=sync=false",
-                "--out",
-                register.resolve("broken").toString());
-        Main.run(
-                nowhere,
-                nowhere,
-                "search",
-                file,
-                ENTITY_SEEDS,
-                "--out",
-                register.resolve("correct").toString());
+    private static int runSilently(String... arguments) {
+        var nowhere = new PrintWriter(new StringWriter());
+        return Main.run(nowhere, nowhere, arguments);
     }
 
-    private static void trainOnPrograms(Path folder, PrintWriter nowhere) throws IOException {
+    /// Compiles the templates of `init`, and searches them as they are and with a defect.
+    private static void trainOnEntities(Path folder) {
+        var register = folder.resolve("register");
+        runSilently("init", "--entities", register.toString());
+        var file = register.resolve("my-protocol.yaml").toString();
+        var broken = register.resolve("broken").toString();
+        runSilently("search", file, ENTITY_SEEDS, "--set=sync=false", "--out", broken);
+        runSilently("search", file, ENTITY_SEEDS, "--out", register.resolve("correct").toString());
+    }
+
+    private static void trainOnPrograms(Path folder) throws IOException {
         var server = TrainingServer.class;
         Files.createSymbolicLink(
                 folder.resolve("classes"),
@@ -170,14 +153,9 @@ final class TrainingRun {
         var file = Files.writeString(folder.resolve("training.yaml"), text);
         WorkerImage.forCurrentBuild().orElseThrow().build(Sketch.of(Source.of(file)).scenario());
         var out = folder.resolve("out").toString();
-        Main.run(nowhere, nowhere, "run", file.toString(), "--out", out);
+        runSilently("run", file.toString(), "--out", out);
         WorkerBypass.allowNextRun();
-        Main.run(
-                nowhere,
-                nowhere,
-                "run",
-                Files.writeString(file, NATIVE_TRAINING_SCENARIO).toString(),
-                "--out",
-                out);
+        runSilently(
+                "run", Files.writeString(file, NATIVE_TRAINING_SCENARIO).toString(), "--out", out);
     }
 }

@@ -9,8 +9,6 @@ import io.faultline.model.network.MessageKind;
 import io.faultline.model.network.MessageType;
 import io.faultline.model.network.OwnMessages;
 
-import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 
 /// The scenario-file syntax of values that are either a built-in constant or user-defined: message
@@ -70,15 +68,5 @@ final class ExtensibleEnumSyntax {
 
     private static boolean isBuiltInRole(String role) {
         return Scalars.constants(Role.class).contains(role.toLowerCase(Locale.ROOT));
-    }
-
-    /// The names of the enum constants that implement a sealed type.
-    static List<String> constantNames(Class<?> family) {
-        return family.isSealed()
-                ? Arrays.stream(family.getPermittedSubclasses())
-                        .filter(Class::isEnum)
-                        .flatMap(kind -> Scalars.constants(kind).stream())
-                        .toList()
-                : List.of();
     }
 }

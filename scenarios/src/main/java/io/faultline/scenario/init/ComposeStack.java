@@ -154,9 +154,7 @@ public final class ComposeStack implements Stack {
         return selection.map(files -> {
             var problems = new Problems();
             var project = ComposeReader.read(files, environment, problems);
-            if (!problems.isEmpty()) {
-                throw ScenarioException.invalid(problems);
-            }
+            ScenarioException.throwIfAny(problems);
             var paths =
                     files.files().stream()
                             .map(it -> ProgramDraft.escapeDollarSigns("" + folder.relativize(it)))

@@ -11,6 +11,7 @@ import io.faultline.model.Unlimited;
 
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,11 +80,21 @@ public final class JsonSchema {
         return defined(Kind.name(raw), raw, () -> structure(raw));
     }
 
+    /// The names of the enum constants that implement a sealed type.
+    private static List<String> constantNames(Class<?> family) {
+        return family.isSealed()
+                ? Arrays.stream(family.getPermittedSubclasses())
+                        .filter(Class::isEnum)
+                        .flatMap(kind -> Scalars.constants(kind).stream())
+                        .toList()
+                : List.of();
+    }
+
     private SequencedMap<String, Object> scalar(Class<?> type) {
         var syntax = Syntaxes.of(type);
         if (syntax != null) {
             var text = object("type", "string", "pattern", "^(" + syntax.pattern() + ")$");
-            var constants = ExtensibleEnumSyntax.constantNames(type);
+            var constants = constantNames(type);
             return defined(
                     syntax.name(),
                     type,
