@@ -1,9 +1,12 @@
 package io.faultline.scenario;
 
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.Trace;
 import io.faultline.model.RecordCopier;
+import io.faultline.model.effect.EffectReport;
+import io.faultline.model.fault.IncompleteRecovery;
 import io.faultline.model.history.DiskLoss;
 import io.faultline.model.observation.CallObserved;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
@@ -13,14 +16,17 @@ import io.faultline.report.Unchecked;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
 import io.faultline.report.verdict.Verdict;
+import io.faultline.scenario.program.PrivateFiles;
 import io.faultline.scenario.program.PrivateValues;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -31,17 +37,23 @@ import java.util.stream.Stream;
 ///
 /// A program may use any part of a file, and a quote may end within a value. So texts are compared
 /// by their pieces of up to eight ASCII characters, each packed into a `long` for speed.
-final class PrivateWords {
+public final class PrivateWords {
 
-    private static final String MASK = "(private)";
-    private static final int BUFFER_BYTES = 1 << 16;
+    public static final String MASK = "(private)";
     private static final int FILTER_PRIME = 16_777_213;
+
+    /// Each run reads the files again, and larger ones hold data rather than settings.
+    private static final int MAX_FILE_BYTES = 1 << 20;
+
+    /// An ignored log or dump has these too, and a search chooses its faults by them.
+    private static final String VERBS =
+            "HEAD POST PATCH DELETE OPTIONS SELECT FROM INSERT INTO UPDATE BEGIN COMMIT ROLLBACK ";
 
     /// Shorter values, such as `1` or `on`, are in most texts by chance.
     private static final int MIN_BITS = 4 * Byte.SIZE;
 
     /// An argument or a segment of a path.
-    private static final Pattern WORD = Pattern.compile("[^\\s/']+");
+    public static final Pattern WORD = Pattern.compile("[^\\s/']+");
 
     private static final List<Class<? extends Observation>> EVENTS =
             List.of(
@@ -52,8 +64,11 @@ final class PrivateWords {
                     FileCallStalled.class);
 
     private final Set<Long> found = new HashSet<>();
-    private String scenarioText = "";
-    private long last;
+
+    /// These count only in quotes, because a program's code has all of its ordinary routes.
+    private final Set<Long> foundInCode = new HashSet<>();
+
+    private String publicText = "";
 
     /// The hashes of the run's pieces. Only those that fit are kept of a file, which may be large.
     private final BitSet used = new BitSet();
@@ -67,9 +82,9 @@ final class PrivateWords {
                 .flatMapToLong(it -> piecesOf((String) it))
                 .forEach(it -> used.set(Math.floorMod(it, FILTER_PRIME)));
         if (!used.isEmpty() && scenario.system() instanceof Programs programs) {
-            scenarioText = ScenarioWriter.write(scenario);
+            publicText = VERBS + ScenarioWriter.write(scenario);
             var values = programs.programs().values().stream().flatMap(PrivateValues::valuesOf);
-            values.forEach(it -> read((it + " ").getBytes(StandardCharsets.UTF_8)));
+            values.forEach(it -> read(it.getBytes(StandardCharsets.UTF_8), found));
             Unchecked.run(() -> readPrivateFiles(scenario));
         }
     }
@@ -77,33 +92,32 @@ final class PrivateWords {
     private void readPrivateFiles(Scenario scenario) throws IOException {
         for (var file : ScenarioPathRewriter.privateFiles(scenario)) {
             try (var in = Files.newInputStream(file)) {
-                for (byte[] bytes; (bytes = in.readNBytes(BUFFER_BYTES)).length > 0; ) {
-                    read(bytes);
-                }
+                read(
+                        in.readNBytes(MAX_FILE_BYTES),
+                        PrivateFiles.isCode(file) ? foundInCode : found);
             }
-            read(new byte[1]); // This ends its last word.
         }
     }
 
     /// Fewer than eight characters count only if they are not part of a longer word.
-    private void read(byte[] bytes) {
-        for (byte next : bytes) {
+    private void read(byte[] bytes, Set<Long> pieces) {
+        long last = 0;
+        for (byte next : Arrays.copyOf(bytes, bytes.length + 1)) { // The zero ends the last word.
             for (int bits = MIN_BITS;
                     !Character.isLetterOrDigit(next) && bits < Long.SIZE;
                     bits += Byte.SIZE) {
                 if (!Character.isLetterOrDigit((byte) (last >>> bits))) {
-                    keepIfUsed(bits);
+                    keepIfUsed(tail(last, bits), pieces);
                 }
             }
             last = next <= ' ' ? 0 : last << Byte.SIZE | next;
-            keepIfUsed(Long.SIZE);
+            keepIfUsed(tail(last, Long.SIZE), pieces);
         }
     }
 
-    private void keepIfUsed(int bits) {
-        long piece = tail(last, bits);
+    private void keepIfUsed(long piece, Set<Long> pieces) {
         if (piece != 0 && used.get(Math.floorMod(piece, FILTER_PRIME))) {
-            found.add(piece);
+            pieces.add(piece);
         }
     }
 
@@ -127,23 +141,39 @@ final class PrivateWords {
     /// A copy of a trace, a verdict, the losses of disks, or a part of these.
     @SuppressWarnings("unchecked")
     <T> T conceal(T value) {
-        return found.isEmpty() ? value : (T) copyOf(value);
+        return found.isEmpty() && foundInCode.isEmpty() ? value : (T) copyOf(value);
     }
 
     private Object copyOf(Object value) {
         return switch (value) {
-            case Trace trace -> Retelling.of(trace, it -> conceal(it.what()));
+            case Trace trace -> copyOfTrace(trace);
+            case Optional<?> optional -> optional.map(this::copyOf);
             case List<?> list -> list.stream().map(this::copyOf).toList();
             case String text ->
-                    WORD.matcher(text).replaceAll(it -> isPrivate(it.group()) ? MASK : "$0");
-            case DiskLoss.LostWrite write when isPrivate(write.data()) ->
+                    WORD.matcher(text).replaceAll(it -> isIn(found, it.group()) ? MASK : "$0");
+            case DiskLoss.LostWrite write
+                    when isIn(found, write.data()) || isIn(foundInCode, write.data()) ->
                     copyOfParts(RecordCopier.in(write, "data", MASK));
             case DiskLoss loss -> RecordCopier.in(loss, "changes", copyOf(loss.changes()));
             case Verdict _, Judgement _, Note _, DiskLoss.Change _ -> copyOfParts((Record) value);
-            case Record event when EVENTS.stream().anyMatch(it -> it.isInstance(event)) ->
-                    copyOfParts(event);
+            case Record whole when mayHaveNames(whole) -> copyOfParts(whole);
             default -> value;
         };
+    }
+
+    /// The annotations from which a search learns about calls are at the first entry.
+    private Trace copyOfTrace(Trace trace) {
+        var copy = Retelling.of(trace, it -> conceal(it.what()));
+        Stream.of(EffectReport.class, IncompleteRecovery.class)
+                .flatMap(it -> Annotation.at(trace, 0, it).stream())
+                .forEach(it -> new Annotation<>(copy.get(0), copyOfParts(it)).attachTo(copy));
+        return copy;
+    }
+
+    private static boolean mayHaveNames(Record whole) {
+        return whole instanceof IncompleteRecovery.Activity
+                || whole.getClass().getPackage().equals(EffectReport.class.getPackage())
+                || EVENTS.stream().anyMatch(it -> it.isInstance(whole));
     }
 
     private Object copyOfParts(Record whole) {
@@ -152,7 +182,7 @@ final class PrivateWords {
     }
 
     /// Results have the scenario anyway, and its words are what a reader goes by.
-    private boolean isPrivate(String text) {
-        return piecesOf(text).anyMatch(found::contains) && !scenarioText.contains(text);
+    private boolean isIn(Set<Long> pieces, String text) {
+        return piecesOf(text).anyMatch(pieces::contains) && !publicText.contains(text);
     }
 }

@@ -79,7 +79,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
                                 timeout,
                                 watcher)
                         : runBaseline(calm, Alteration.NONE, engine, timeout, watcher);
-        callReader.ifPresent(it -> baseline.map(Run::unmasked).ifPresent(it));
+        callReader.ifPresent(it -> baseline.map(Run::result).ifPresent(it));
         return baseline.flatMap(run ->
                 findSafetyViolation(scenario, run)
                         .map(it -> new BaselineFailure(calm, describeResult(it), true))

@@ -193,7 +193,7 @@ final class EpisodeReducer {
         return new EpisodeRun(
                 faultsWith(execution.episodes()),
                 execution.episodes(),
-                execution.run.orElseThrow().unmasked());
+                execution.run.orElseThrow().result());
     }
 
     private List<PlannedFault> faultsWith(List<Episode> episodes) {

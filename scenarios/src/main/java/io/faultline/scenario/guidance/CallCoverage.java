@@ -14,9 +14,11 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +39,7 @@ public final class CallCoverage {
     private final UnaryOperator<String> services;
     private final TrialFaults faults;
     private final FirstStartCheck firstStart;
+    private final Set<Route> sites = new LinkedHashSet<>();
 
     /// For each route between programs, those between their hosts.
     private final Map<Route, Map<Route, SeenCall>> calls = new LinkedHashMap<>();
@@ -136,7 +139,7 @@ public final class CallCoverage {
         this.scenario = scenario;
         var programs = scenario.system();
         services = programs.serviceNames();
-        faults = new TrialFaults(scenario);
+        faults = new TrialFaults(scenario, sites);
         // Backing services come last, so that no restart of an application hides how it took
         // theirs.
         faults.targets().stream()
@@ -153,6 +156,7 @@ public final class CallCoverage {
     }
 
     private void add(SeenCall call) {
+        sites.add(call.route());
         calls.computeIfAbsent(call.route().between(services), _ -> new LinkedHashMap<>())
                 .merge(call.route(), call, SeenCall::plus);
     }
@@ -197,6 +201,10 @@ public final class CallCoverage {
     Tally tallyOf(Trial trial) {
         return tallies.computeIfAbsent(
                 new Trial(trial.action(), trial.route().between(services)), _ -> new Tally());
+    }
+
+    TrialFaults faults() {
+        return faults;
     }
 
     Scenario scenario() {

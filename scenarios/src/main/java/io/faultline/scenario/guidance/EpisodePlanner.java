@@ -128,7 +128,7 @@ public final class EpisodePlanner {
     private EpisodePlanner(CallCoverage coverage) {
         this.coverage = coverage;
         scenario = coverage.scenario();
-        faults = new TrialFaults(scenario);
+        faults = coverage.faults();
     }
 
     /// @param position the number of runs so far

@@ -3,6 +3,7 @@ package io.faultline.scenario.guidance;
 import io.faultline.kernel.random.Constant;
 import io.faultline.model.Kind;
 import io.faultline.model.RecordCopier;
+import io.faultline.model.RegexLiteral;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PlannedCrashes;
 import io.faultline.model.fault.CallFault;
@@ -35,6 +36,7 @@ import io.faultline.scenario.guidance.Trial.Action;
 
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,8 +67,11 @@ final class TrialFaults {
     private final Set<String> kinds;
     private final Set<String> clientHosts;
     private final Duration chaos;
+    private final Collection<Route> knownRoutes;
 
-    TrialFaults(Scenario scenario) {
+    /// @param knownRoutes a view of those between hosts, which grows with the search
+    TrialFaults(Scenario scenario, Collection<Route> knownRoutes) {
+        this.knownRoutes = knownRoutes;
         var sampler = FaultSampler.of(scenario).orElseThrow();
         targets = sampler.faultTargets();
         chaos = scenario.phases().chaos();
@@ -96,15 +101,16 @@ final class TrialFaults {
     private Optional<Fault> faultOf(Trial trial, Optional<BrokerMessage> message) {
         var from = Selector.of(new NodeId(trial.route().from()));
         var to = Selector.of(new NodeId(trial.route().to()));
-        var call = Optional.of(trial.route().call());
+        var call = Optional.of(trial.route().selectorAmong(knownRoutes));
         var either = targets.containsAll(from.nodes()) ? from : to;
         return switch (trial.action()) {
             case RESTART -> firstAllowed(to, new Kill(to), new Crash(List.of(), to));
             case LOSE_REPLY -> firstAllowed(either, new LostReply(from, to, call));
             case LOSE_REQUEST -> firstAllowed(either, new LostRequest(from, to, call));
             case ERROR_BEFORE, LONG_ERRORS, ERROR_AFTER ->
-                    CallObserved.isHttp(call.get()) && !clientHosts.contains(trial.route().from())
-                            ? firstAllowed(either, errorReply(trial, from, to))
+                    CallObserved.isHttp(trial.route().call())
+                                    && !clientHosts.contains(trial.route().from())
+                            ? firstAllowed(either, errorReply(trial, from, to, call))
                             : Optional.empty();
             case KILL_CALLER, KILL_AT_FIRST_START ->
                     firstAllowed(from, new Kill(from), new Crash(List.of(), from));
@@ -128,12 +134,13 @@ final class TrialFaults {
         };
     }
 
-    private static Fault errorReply(Trial trial, Selector from, Selector to) {
+    private static Fault errorReply(
+            Trial trial, Selector from, Selector to, Optional<String> call) {
         boolean isServed = trial.action() == Action.ERROR_AFTER;
         return new ErrorReply(
                 from,
                 to,
-                Optional.of(trial.route().call()),
+                call,
                 HttpURLConnection.HTTP_UNAVAILABLE,
                 isServed,
                 Optional.empty(),
@@ -191,19 +198,17 @@ final class TrialFaults {
                                     ? CallSent.class
                                     : CallAnswered.class;
                 };
+        var call = route.selectorAmong(knownRoutes);
+        var values =
+                Map.of(
+                        "from", new NodeId(route.from()),
+                        "to", new NodeId(route.to()),
+                        "call", RegexLiteral.in(call).map(Object.class::cast).orElse(call));
         var schedule =
                 trial.action() == Action.RESTART
                         ? new At(baseline())
                         : new After(
-                                new Pattern<>(
-                                        event,
-                                        Map.of(
-                                                "from",
-                                                new NodeId(route.from()),
-                                                "to",
-                                                new NodeId(route.to()),
-                                                "call",
-                                                route.call())),
+                                new Pattern<>(event, values),
                                 Optional.empty(),
                                 new Constant(
                                         trial.action() == Action.KILL_CONSUMER

@@ -1,5 +1,7 @@
 package io.faultline.scenario.guidance;
 
+import io.faultline.scenario.PrivateWords;
+
 import java.util.Optional;
 
 /// Generalises log lines and file names to regular expressions, so that a [Trigger] also matches
@@ -61,11 +63,16 @@ final class TriggerPatterns {
             expression.append(isVariable ? ANY_WORD_REGEX : escapeRegex(name.substring(at, end)));
             at = end;
         }
-        return expression.append('$').toString();
+        return matchingMasked(expression.append('$').toString());
     }
 
     static String exactly(String name) {
-        return "^" + escapeRegex(name) + "$";
+        return matchingMasked("^" + escapeRegex(name) + "$");
+    }
+
+    /// A search knows only the masked names, but its faults see the real ones.
+    private static String matchingMasked(String expression) {
+        return expression.replace(escapeRegex(PrivateWords.MASK), PrivateWords.WORD.pattern());
     }
 
     /// The end of a word, or else of a single character.

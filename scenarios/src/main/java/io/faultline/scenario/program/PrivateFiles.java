@@ -55,6 +55,8 @@ public final class PrivateFiles {
             Set.of("node_modules", "vendor", "site-packages");
 
     private static final Pattern COMPILED_NAME = Pattern.compile(".*\\.(class|jar|wasm)");
+    private static final Pattern CODE_NAME =
+            Pattern.compile(".*\\.([cm]?[jt]sx?|map|html|css|pyc?|rb|php|go|java|kt|jar)");
     private static final byte[] ELF_MAGIC = {0x7f, 'E', 'L', 'F'};
 
     private PrivateFiles() {}
@@ -97,6 +99,12 @@ public final class PrivateFiles {
         return source.isEmpty()
                 || Files.mismatch(source.get(), file) >= 0
                 || isPrivate(source.get());
+    }
+
+    /// Whether a private file is a script, a bundle or the like, rather than one of settings.
+    public static boolean isCode(Path file) {
+        return CODE_NAME.matcher(file.getFileName().toString()).matches()
+                && !hasCredentialName(file);
     }
 
     private static boolean hasCredentialName(Path file) {

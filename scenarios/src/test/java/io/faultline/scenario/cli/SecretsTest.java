@@ -226,14 +226,13 @@ class SecretsTest {
     @Test
     void aLostWriteIsNotQuotedIfItHasTextFromAPrivateFile() throws IOException {
         plant(".env", "KEY=SECRET\nPIN=4711\nODD=a!b@c#d$e");
-        // The secret lies across the end of the first block that is read.
-        plant("local.txt", " ".repeat(65_533) + MARK + "Late");
+        plant("local.js", " ".repeat(65_533) + MARK + "Late");
         plant(
                 "start.sh",
                 """
                 cat .env > app.conf; . ./.env
                 echo "password: $KEY" > a; echo "pin $PIN" > b; tail -c 9 .env > c
-                tail -c 10 local.txt > d; echo harmless > e; echo x > "of-$KEY"; mkdir "in-$KEY"
+                tail -c 10 local.js > d; echo harmless > e; echo x > "of-$KEY"; mkdir "in-$KEY"
                 exec sleep 99
                 """);
         plant(
@@ -309,6 +308,65 @@ class SecretsTest {
 
         plant(".gitignore", "");
         assertThat(run(project, environment, "replay out/run")).contains("replay exits with 0");
+    }
+
+    /// The server fails if it gets the private call twice, so only a fault at that call finds it.
+    @Test
+    void aGuidedSearchStrikesAPrivateRouteWithoutStoringIt() throws IOException {
+        InstalledPrograms.assumeInstalled("node");
+        plant(".env", "TOKEN=" + MARK + "Token");
+        plant("local.log", "POST");
+        plant(
+                "dist/main.js",
+                """
+                const token = process.env.TOKEN;
+                if (token) {
+                  const post = (path, body) => fetch('http://api/' + path, { method: 'POST', body });
+                  let count = 0;
+                  setInterval(async () => {
+                    const id = String(count++);
+                    require('node:fs').writeFileSync(token, id);
+                    require('node:fs').unlinkSync(token);
+                    await post('orders', id).catch(() => {});
+                    await post(token, id).catch(() => post(token, id)).catch(() => {});
+                  }, 200);
+                } else {
+                  const seen = new Set();
+                  require('node:http').createServer((request, response) => request.on('data', id => {
+                    if (request.url !== '/orders' && seen.has(request.url + id)) console.log('twice');
+                    seen.add(request.url + id);
+                    response.end();
+                  })).listen(80, '0.0.0.0');
+                }
+                """);
+        plant(
+                "shop.yaml",
+                """
+                apiVersion: faultline/v2
+                name: shop
+                programs:
+                  api: { command: [node, dist/main.js] }
+                  bot: { command: [node, dist/main.js], environment: { TOKEN: "private:current:TOKEN@.env" } }
+                phases: { warmup: 1s, chaos: 5s, quiet: 1s, verify: 1s }
+                swarm: { kinds: [lost-reply] }
+                expect: { observed: [{ printed: { line: twice }, count: 0 }] }
+                """);
+        var search = project.resolve("out/shop/search");
+
+        var output =
+                run(
+                        project,
+                        Map.of(),
+                        "search shop.yaml --guided --seeds 1..1 --jobs 1",
+                        "replay " + project.relativize(search.resolve("failures/seed-1")));
+
+        assertThat(output)
+                .contains("search exits with 1", "replay exits with 1")
+                .doesNotContain(MARK);
+        assertThat(search.resolve("summary.txt"))
+                .content()
+                .contains("POST /(private)", "POST /orders");
+        assertThat(filesWithSecrets()).isEmpty();
     }
 
     @Test
