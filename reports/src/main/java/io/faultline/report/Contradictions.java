@@ -3,7 +3,6 @@ package io.faultline.report;
 import io.faultline.report.diagnosis.Certificate;
 import io.faultline.report.diagnosis.FailureChain;
 import io.faultline.report.diagnosis.FutileRecovery;
-import io.faultline.report.diagnosis.RepeatedSteps;
 import io.faultline.report.diagnosis.ReplicaQuorum;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.timeline.FaultPeriod;
@@ -27,7 +26,7 @@ public final class Contradictions {
     /// @param mayEnd whether a program may stay down
     public static List<String> in(Result result, Predicate<String> mayEnd) {
         var found = new ArrayList<String>();
-        if (!result.degradations().isEmpty()) {
+        if (!result.lastingOutages().isEmpty()) {
             if (result.verdict().answer() == Answer.HELD) {
                 found.add("the run holds, but a client has not recovered");
             }
@@ -57,7 +56,7 @@ public final class Contradictions {
 
     private static boolean agreesWithTimeline(Certificate certificate, Result result) {
         return switch (certificate) {
-            case FailureChain.Chain _, FutileRecovery.RestartLoop _, RepeatedSteps.StepLoop _ ->
+            case FailureChain.Chain _, FutileRecovery.RestartLoop _ ->
                     certificate.verify(result.trace());
             case ReplicaQuorum.Minority minority ->
                     minority.down().stream()

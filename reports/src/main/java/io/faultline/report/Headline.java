@@ -43,6 +43,8 @@ record Headline(Result result, List<ThreadFailure> failures) {
     /// @param used how many characters precede it in the line
     String withScenario(int used) {
         var name = Excerpts.truncateAtWord(result.scenario(), MAX_SCENARIO_NAME);
+        var qualifiers = result.verdict().qualifiers();
+        name += qualifiers.isEmpty() ? "" : " (" + qualifiers + ")";
         return name + sentence(MAX_LENGTH - used - name.length() - 2).map(": "::concat).orElse("");
     }
 

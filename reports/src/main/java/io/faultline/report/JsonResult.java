@@ -68,6 +68,8 @@ public record JsonResult() implements Report {
                 .with(
                         "judgements",
                         verdict.judgements().stream().map(it -> json(it, outcome.clock())))
+                .with("safetyOnly", verdict.isSafetyOnly())
+                .withUnlessEmpty("hints", verdict.hints())
                 .withUnlessEmpty("notes", verdict.notes())
                 .with("findings", result.findings().stream().map(JsonResult::json))
                 .with("found", result.found().stream().map(JsonResult::json))

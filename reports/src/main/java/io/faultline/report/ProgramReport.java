@@ -15,7 +15,6 @@ import io.faultline.report.program.ProgramRun;
 import io.faultline.report.sequence.CallDiagram;
 import io.faultline.report.sequence.SequenceDiagram;
 import io.faultline.report.text.Quantity;
-import io.faultline.report.verdict.Verdict;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -145,7 +144,11 @@ final class ProgramReport {
                                         it, "sentence", Excerpts.truncateSentence(it.sentence())))
                         .toList();
         return RecordCopier.in(
-                result, "verdict", new Verdict(checks, result.verdict().notes()), "found", found);
+                result,
+                "verdict",
+                result.verdict().with(checks, result.verdict().notes()),
+                "found",
+                found);
     }
 
     private static void writeThreadFailures(Result result, Html html) {

@@ -10,7 +10,6 @@ import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.history.DiskLoss;
-import io.faultline.report.baseline.Degradation;
 import io.faultline.report.belief.BeliefHistory;
 import io.faultline.report.course.Authority;
 import io.faultline.report.diagnosis.Diagnosis;
@@ -26,6 +25,7 @@ import io.faultline.report.metric.Metrics;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.program.Evidence;
 import io.faultline.report.program.HangDumps;
+import io.faultline.report.program.LastingOutage;
 import io.faultline.report.program.LogDifference;
 import io.faultline.report.program.LogProfile;
 import io.faultline.report.program.PassingRuns;
@@ -76,7 +76,7 @@ import java.util.stream.Stream;
 /// @param dumps the thread dumps of programs that may hang
 /// @param clientHistory the calls of its clients
 /// @param timeline its hosts and faults
-/// @param degradations the series of calls that did not return to their baselines
+/// @param lastingOutages the clients whose calls still fail at the deadline
 /// @param passingRuns those of its search, if any, by which its log lines are ranked
 /// @param entityDetails present for entities and custom actors
 /// @param modelSettings present if the system is a model with shards
@@ -105,7 +105,7 @@ public record Result(
         HangDumps dumps,
         ClientHistory clientHistory,
         RunTimeline timeline,
-        List<Degradation> degradations,
+        List<LastingOutage> lastingOutages,
         PassingRuns passingRuns,
         Optional<EntityDetails> entityDetails,
         Optional<ModelSettings> modelSettings,
@@ -137,7 +137,7 @@ public record Result(
                                 clientHistory,
                                 outcome.clock(),
                                 timeline,
-                                degradations,
+                                lastingOutages,
                                 roles,
                                 diskLosses,
                                 dumps,

@@ -131,9 +131,7 @@ public record TextSummary(boolean colour) {
         if (result.verdict().answer() != Answer.VIOLATED) {
             return judgement;
         }
-        if (judgement.is(CheckKind.SEVERE_FINDING)) {
-            return judgement.withFinding("no expectation covers it");
-        }
+
         var finding =
                 judgement.is(CheckKind.NEVER) && judgement.answer() == Answer.VIOLATED
                         ? Diagnosis.first(judgement.check().key(), result.findings())
@@ -162,6 +160,16 @@ public record TextSummary(boolean colour) {
 
     private static void notes(Result result, List<String> lines) {
         result.verdict().notes().forEach(note -> lines.add(line(note)));
+        var hints = result.verdict().hints();
+        for (var hint : hints.subList(0, Math.min(MAX_FOUND, hints.size()))) {
+            lines.add("  hint  " + Quantity.inMilliseconds(hint.sentence()));
+            lines.add("        to fail on it, expect " + hint.check());
+        }
+        if (hints.size() > MAX_FOUND) {
+            lines.add(
+                    "  … and %s in the report"
+                            .formatted(Quantity.count(hints.size() - MAX_FOUND, "more hint")));
+        }
     }
 
     private static List<String> witness(Result result, List<ThreadFailure> failures) {

@@ -1,10 +1,11 @@
 package io.faultline.model.entity;
 
 import java.util.Arrays;
-import java.util.BitSet;
 
 /// The number of calls in each second of a run. This type is not part of the supported API.
 public final class CallCounts {
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+
     /// The seconds with calls, in ascending order.
     private int[] seconds = new int[16];
 
@@ -13,8 +14,9 @@ public final class CallCounts {
 
     private int size;
 
-    /// @param second not before that of the previous call
-    void add(int second) {
+    /// @param nanos not before the time of the previous call
+    public void add(long nanos) {
+        int second = secondOf(nanos);
         if (size == 0 || seconds[size - 1] != second) {
             if (size == seconds.length) {
                 seconds = Arrays.copyOf(seconds, 2 * size);
@@ -27,18 +29,13 @@ public final class CallCounts {
         totals[size - 1]++;
     }
 
-    /// The seconds with at least one call.
-    public BitSet activeSeconds() {
-        var active = new BitSet();
-        for (int i = 0; i < size; i++) {
-            active.set(seconds[i]);
-        }
-        return active;
+    private static int secondOf(long nanos) {
+        return (int) (nanos / NANOS_PER_SECOND);
     }
 
-    /// The calls from the start of one second to the start of another.
-    public long between(int from, int to) {
-        return before(to) - before(from);
+    /// The calls from the start of the second of one time to that of another, in nanoseconds.
+    public long between(long from, long to) {
+        return before(secondOf(to)) - before(secondOf(from));
     }
 
     private long before(int second) {

@@ -51,17 +51,6 @@ public final class WorkerPool {
         idle++;
     }
 
-    /// Keeps a worker until the next tier has answered, and records how long that takes.
-    public <E extends Exception> void waitFor(Call<E> call) throws E {
-        var deployment = owner.host().deployment();
-        long since = deployment.now();
-        try {
-            call.run();
-        } finally {
-            deployment.workerWaits().add(owner.host().group().name(), since, deployment.now());
-        }
-    }
-
     /// Works for a time, which `slow-node` stretches, while the entity handles other events.
     public void work(Duration time) {
         owner.loop().workInParallel(time);

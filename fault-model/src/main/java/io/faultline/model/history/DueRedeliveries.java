@@ -9,6 +9,13 @@ import java.util.List;
 /// Annotates a trace with the deliveries whose acknowledgements a fault has prevented, or may have
 /// undone. The broker repeats them after a timeout, while all else seems to work.
 public record DueRedeliveries(List<Delivery> deliveries) {
+    /// The name of a delivery that cannot be read, whose existence and timeout are guessed.
+    public static final String UNREAD = "deliver *";
+
+    public static boolean isGuess(CallObserved delivery) {
+        return delivery.call().equals(UNREAD);
+    }
+
     /// @param untilNanos from when on it can no longer be repeated
     public record Delivery(CallObserved call, long nanos, long untilNanos) {
         /// One that is awaited until it is repeated.

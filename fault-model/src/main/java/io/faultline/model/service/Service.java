@@ -55,7 +55,7 @@ public class Service extends Tier {
             }
             workers.work(random(settings.serviceTime()));
             if (!callees.isEmpty()) {
-                workers.waitFor(() -> caller.call(callees, deadline));
+                caller.call(callees, deadline);
             }
         } finally {
             workers.release();

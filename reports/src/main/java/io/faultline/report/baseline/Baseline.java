@@ -24,18 +24,11 @@ public final class Baseline {
     private final double growth;
 
     private final long startNanos;
-    private final boolean countsRefusals;
-    private final List<TimedCall> calls;
 
     /// @param series finished calls, in the order in which they ended
     /// @param sloNanos a call that takes no longer is never slow
     public Baseline(List<TimedCall> series, long firstFaultNanos, long sloNanos) {
-        this(series, firstFaultNanos, sloNanos, false);
-    }
 
-    private Baseline(
-            List<TimedCall> series, long firstFaultNanos, long sloNanos, boolean countsRefusals) {
-        this.countsRefusals = countsRefusals;
         startNanos =
                 series.stream()
                         .filter(TimedCall::isSuccess)
@@ -50,22 +43,6 @@ public final class Baseline {
                         series.stream()
                                 .filter(it -> it.isSuccess() && it.toNanos() < firstFaultNanos)
                                 .toList());
-        // Until the first success, the service may be starting.
-        calls =
-                series.stream()
-                        .dropWhile(it -> !it.isSuccess() && it.toNanos() < firstFaultNanos)
-                        .takeWhile(it -> it.toNanos() < firstFaultNanos || !isBad(it))
-                        .toList();
-    }
-
-    /// A baseline for which a call that the service has refused is also bad.
-    public static Baseline countingRefusals(
-            List<TimedCall> series, long firstFaultNanos, long sloNanos) {
-        return new Baseline(series, firstFaultNanos, sloNanos, true);
-    }
-
-    public boolean countsRefusals() {
-        return countsRefusals;
     }
 
     /// The median of the first successes before the first fault. Without any, it is the first
@@ -89,34 +66,12 @@ public final class Baseline {
                 : 0;
     }
 
-    /// False if no baseline with this objective finds a call [bad][#isBad].
-    public static boolean mayBeBad(TimedCall call, long sloNanos) {
-        return !call.isSuccess() || call.durationNanos() > sloNanos;
-    }
-
     /// Whether a call failed or was slow. One that returns all data is never slow.
     public boolean isBad(TimedCall call) {
         return call.ending() == TimedCall.Ending.FAILED
-                || countsRefusals && call.ending() == TimedCall.Ending.DECLINED
                 || call.call().kind() != Operation.LIST
                         && call.durationNanos()
                                 > latencyLimit
                                         + 2 * growth * Math.max(0, call.fromNanos() - startNanos);
-    }
-
-    public List<TimedCall> calls() {
-        return calls;
-    }
-
-    public int countBad(List<TimedCall> some) {
-        int count = 0;
-        for (var call : some) {
-            count += isBad(call) ? 1 : 0;
-        }
-        return count;
-    }
-
-    double badShare(List<TimedCall> some) {
-        return (double) countBad(some) / Math.max(1, some.size());
     }
 }

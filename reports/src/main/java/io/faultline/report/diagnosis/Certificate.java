@@ -41,7 +41,6 @@ public sealed interface Certificate
                 WriteBacklog.LateWrites,
                 FutileRecovery.RestartLoop,
                 FutileRecovery.ElectionLoop,
-                RepeatedSteps.StepLoop,
                 FailureChain.Chain,
                 ReplicaQuorum.Minority,
                 BelievedQuorum.NoQuorum,

@@ -169,28 +169,12 @@ public final class GoodputCollapse {
         return calls.stream().filter(it -> it.fromNanos() >= time).toList();
     }
 
-    /// Among entities, a collapse takes a bad call after the faults, and long before the end.
-    static boolean isPossibleIn(ProgramHistory run) {
-        long from = run.timeline().lastFaultEndNanos().orElse(Long.MAX_VALUE);
-        long to = run.endNanos() - MIN_COLLAPSE_NANOS;
-        return from <= to
-                && run.calls().stream()
-                        .anyMatch(it ->
-                                from <= it.fromNanos()
-                                        && it.fromNanos() <= to
-                                        && Baseline.mayBeBad(it, run.sloNanos()));
-    }
-
     ProgramDiagnosis diagnose() {
         if (!run.setup().expectsProgress()
                 && !run.setup().namedDiagnoses().contains(new Metastable().name())) {
             return ProgramDiagnosis.unchecked("expect.progress is off");
         }
-        var diagnosis = diagnoseCalls();
-        for (var backlog : run.backlogs()) {
-            diagnosis = backlog.addTo(diagnosis);
-        }
-        return diagnosis;
+        return WriteBacklog.addTo(diagnoseCalls(), run);
     }
 
     private ProgramDiagnosis diagnoseCalls() {

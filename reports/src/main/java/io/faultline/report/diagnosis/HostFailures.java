@@ -11,7 +11,6 @@ import io.faultline.report.timeline.Life.Ending;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -47,23 +46,6 @@ final class HostFailures {
                         .add(traffic.series());
             }
         }
-    }
-
-    /// Whether an entity outside a cluster had enough timeouts for a stall.
-    static boolean mayHaveStalls(ProgramHistory run) {
-        var clusters = new HashSet<String>(); // looked up, never iterated
-        for (var traffic : run.dependencies()) {
-            if (traffic.isAmongReplicas()) {
-                clusters.add(traffic.callee());
-            }
-        }
-        int timeouts = 0;
-        for (var traffic : run.dependencies()) {
-            if (!clusters.contains(traffic.callee())) {
-                timeouts += traffic.series().count(Outcome.ABANDONED);
-            }
-        }
-        return timeouts >= MIN_CONSECUTIVE_TIMEOUTS;
     }
 
     Stream<HostFailure> of(String host) {

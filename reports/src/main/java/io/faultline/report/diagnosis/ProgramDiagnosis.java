@@ -34,17 +34,6 @@ record ProgramDiagnosis(List<Finding> findings, DiagnosisScope scope, Awaiting a
         return new ProgramDiagnosis(findings, scope, decisive);
     }
 
-    /// Whether a run of entities meets the conditions without which a kind finds nothing.
-    static boolean isPossible(Diagnosis kind, ProgramHistory run) {
-        return switch (kind) {
-            case QuorumLoss _ -> ReplicaQuorum.isPossibleIn(run);
-            case Cascade _ -> FailureChain.isPossibleIn(run);
-            case RecoveryLivelock _ -> new FutileRecovery(run).isPossible();
-            case Metastable _ -> GoodputCollapse.isPossibleIn(run);
-            default -> false;
-        };
-    }
-
     /// How a kind is diagnosed in a run of programs; empty if it does not apply to programs.
     static Optional<Function<ProgramHistory, ProgramDiagnosis>> analysisOf(Diagnosis kind) {
         return switch (kind) {

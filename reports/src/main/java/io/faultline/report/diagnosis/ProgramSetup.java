@@ -48,11 +48,6 @@ public record ProgramSetup(
         ENTITIES,
         PROGRAMS;
 
-        /// Whether every wait for another host is visible, so that a host without one is idle.
-        public boolean showsWaits() {
-            return this == ENTITIES;
-        }
-
         /// Whether the log is all that shows the state of a host.
         boolean speaksThroughLogs() {
             return this == PROGRAMS;

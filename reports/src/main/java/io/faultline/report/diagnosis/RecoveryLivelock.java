@@ -69,10 +69,7 @@ public record RecoveryLivelock() implements Diagnosis {
                                     .formatted(Quantity.count(it.hosts(), "host"))
                             : "the recovery of %s repeats without progress"
                                     .formatted(Quantity.count(it.hosts(), "host"));
-            case RepeatedSteps.StepLoop loop ->
-                    loop.caller().orElse(loop.host())
-                            + " keeps repeating a step that fails"
-                            + (loop.caller().isPresent() ? " on " + loop.host() : "");
+
             default ->
                     finding.subtype().equals(SPINNING)
                             ? "shard recoveries repeat without progress"

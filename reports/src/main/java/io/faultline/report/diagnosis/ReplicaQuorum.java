@@ -3,8 +3,6 @@ package io.faultline.report.diagnosis;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.observation.EntityObserved.QuorumChanged;
-import io.faultline.report.baseline.Baseline;
 import io.faultline.report.text.NameRanges;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.Interval;
@@ -104,17 +102,6 @@ public final class ReplicaQuorum {
     ReplicaQuorum(ProgramHistory run) {
         this.run = run;
         isNamedInScenario = run.setup().namedDiagnoses().contains(new QuorumLoss().name());
-    }
-
-    /// Unless it is named or stated, the loss of a quorum takes a write that failed or was slow.
-    static boolean isPossibleIn(ProgramHistory run) {
-        for (var call : run.calls()) {
-            if (Baseline.mayBeBad(call, run.sloNanos()) && call.isWrite()) {
-                return true;
-            }
-        }
-        return run.trace().has(QuorumChanged.class)
-                || run.setup().namedDiagnoses().contains(new QuorumLoss().name());
     }
 
     ProgramDiagnosis diagnose() {

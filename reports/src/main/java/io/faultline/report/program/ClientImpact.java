@@ -3,7 +3,6 @@ package io.faultline.report.program;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.history.Operation;
 import io.faultline.report.baseline.Baseline;
-import io.faultline.report.baseline.Degradation;
 import io.faultline.report.impact.ImpactTable;
 import io.faultline.report.invariant.history.ClientCall.Status;
 import io.faultline.report.invariant.history.TimedCall;
@@ -81,22 +80,23 @@ final class ClientImpact {
                                 Collectors.toList()))
                 .values()
                 .forEach(series -> addOutages(series, slow));
-        run.degradations().forEach(this::addLastingOutage);
+        run.lastingOutages().forEach(this::addLastingOutage);
     }
 
-    /// The successes during a degradation do not end it, so it replaces the outages between them.
-    private void addLastingOutage(Degradation degradation) {
-        var span = degradation.span();
+    /// The successes during a lasting outage do not end it, so it replaces the outages between
+    /// them.
+    private void addLastingOutage(LastingOutage lasting) {
+        var span = lasting.span();
         var parts =
                 outages.stream()
                         .filter(it ->
-                                it.client.equals(degradation.client())
+                                it.client.equals(lasting.client())
                                         && it.to.nanos() + FAULT_GRACE_NANOS >= span.from())
                         .toList();
         outages.removeAll(Set.copyOf(parts));
         outages.add(
                 new Outage(
-                        degradation.client(),
+                        lasting.client(),
                         new SimTime(
                                 parts.stream()
                                         .mapToLong(it -> it.from.nanos())

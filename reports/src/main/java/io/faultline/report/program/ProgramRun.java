@@ -4,7 +4,6 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.history.DiskLoss;
-import io.faultline.report.baseline.Degradation;
 import io.faultline.report.belief.BeliefHistory;
 import io.faultline.report.impact.ImpactTable;
 import io.faultline.report.invariant.history.Anomaly;
@@ -29,7 +28,7 @@ public final class ProgramRun {
     private final Trace trace;
     private final SimTime endTime;
     private final RunTimeline timeline;
-    private final List<Degradation> degradations;
+    private final List<LastingOutage> lastingOutages;
     private final List<RolePeriod> rolePeriods;
     private final List<DiskLoss> diskLosses;
     private final HangDumps hangDumps;
@@ -44,7 +43,7 @@ public final class ProgramRun {
             ClientHistory clientHistory,
             SimTime endTime,
             RunTimeline timeline,
-            List<Degradation> degradations,
+            List<LastingOutage> lastingOutages,
             Optional<Roles> roles,
             List<DiskLoss> diskLosses,
             HangDumps hangDumps,
@@ -54,7 +53,7 @@ public final class ProgramRun {
         this.clientHistory = clientHistory;
         this.endTime = endTime;
         this.timeline = timeline;
-        this.degradations = degradations;
+        this.lastingOutages = lastingOutages;
 
         this.diskLosses = List.copyOf(diskLosses);
         this.hangDumps = hangDumps;
@@ -125,8 +124,8 @@ public final class ProgramRun {
         return endTime;
     }
 
-    List<Degradation> degradations() {
-        return degradations;
+    List<LastingOutage> lastingOutages() {
+        return lastingOutages;
     }
 
     /// Whether a host of this name has started.

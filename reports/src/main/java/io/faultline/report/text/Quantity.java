@@ -1,5 +1,7 @@
 package io.faultline.report.text;
 
+import io.faultline.kernel.SimTime;
+
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -105,5 +107,10 @@ public final class Quantity {
                 .round(FOUR_DIGITS)
                 .stripTrailingZeros()
                 .toPlainString();
+    }
+
+    /// A time of a run, as in `12.500s`.
+    public static String instant(long nanos) {
+        return inMilliseconds(SimTime.format(nanos));
     }
 }

@@ -15,10 +15,6 @@ public record CheckId(CheckKind kind, String key) {
 
     /// The name beside its answer, where the stored one would mislead.
     public String label() {
-        return switch (kind) {
-            case SEVERE_FINDING -> Printable.sanitize("unexpected " + key);
-            case TOLERATES -> Printable.sanitize(key);
-            default -> name();
-        };
+        return kind == CheckKind.TOLERATES ? Printable.sanitize(key) : name();
     }
 }

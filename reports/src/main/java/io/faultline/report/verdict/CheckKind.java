@@ -27,9 +27,6 @@ public enum CheckKind {
     /// All assertions that held.
     OTHER_ASSERTIONS("assertions"),
 
-    /// The key is the label of a severe finding with which the run ended.
-    SEVERE_FINDING("%s is expected or forbidden"),
-
     /// The key is `programs`, `entities` or `actors`.
     HAS_EXPECTATIONS("something is expected of the %s"),
     TESTS_SOMETHING("something was put to the test"),
@@ -67,8 +64,7 @@ public enum CheckKind {
     CLIENT_PROGRESS("clients make progress"),
     FAILOVER("clients survive the loss of replicas"),
     READ_PROGRESS("reads make progress"),
-    /// The key is a service of a chain.
-    CAPACITY("capacity of %s"),
+
     SUPPORTED_FEATURES("Faultline supports the programs"),
 
     /// The key is the host of a program that uses the substitute for RocksDB.

@@ -16,7 +16,6 @@ import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
-import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.After;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.PlannedFault;
@@ -152,7 +151,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
                                 RecordCopier.in(
                                         run.result(),
                                         "verdict",
-                                        new Verdict(verdict.judgements(), notes)),
+                                        verdict.with(verdict.judgements(), notes)),
                                 run.remains()))
                 .orElse(run);
     }

@@ -27,7 +27,6 @@ import io.faultline.scenario.client.ClientServers;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.client.DeclaredClient;
 import io.faultline.scenario.execution.AbortWatch.Ended;
-import io.faultline.scenario.format.OptionalLimit;
 import io.faultline.scenario.program.ProgramDirectories;
 
 import java.nio.file.Path;
@@ -93,7 +92,7 @@ final class PhaseDriver {
     List<Part> clientProcesses(ProgramDirectories roots, ClientServers servers) {
         var parts = new ArrayList<Part>(List.of(programs));
         var load = scenario.system().loadProfile(scenario.phases(), scenario.seed());
-        boolean probes = load.isPresent() || expectsProgress();
+        boolean probes = load.isPresent() || scenario.expect().checksProgress();
         scenario.clients()
                 .ifPresent(all ->
                         all.clients()
@@ -154,13 +153,9 @@ final class PhaseDriver {
                         || scenario.system()
                                 .loadProfile(scenario.phases(), scenario.seed())
                                 .isPresent();
-        return !client.isOpenLoop() && hasTrigger && expectsProgress()
+        return !client.isOpenLoop() && hasTrigger && scenario.expect().checksProgress()
                 ? WatchPolicy.IF_DEFERRED_OR_BEHIND
                 : WatchPolicy.IF_DEFERRED;
-    }
-
-    private boolean expectsProgress() {
-        return !scenario.expect().progress().equals(Optional.of(OptionalLimit.OFF));
     }
 
     /// @param plan schedules the faults and actions, given the scenario with its actual warm-up

@@ -40,15 +40,11 @@ final class ActiveFaults {
     private boolean hasAny;
 
     private boolean degradesRequests;
-    private long lastChange;
 
     ActiveFaults(FinishedRun run) {
         core = run.history().circumstances().core();
         for (var fault : run.system().harmfulFaults(run)) {
-            lastChange =
-                    Math.max(
-                            lastChange,
-                            fault.to() == RunTimeline.NEVER ? fault.from() : fault.to());
+
             if (fault.to() == RunTimeline.NEVER) {
                 hasAny |= fault.effects().isEmpty() || !core.isWhole();
                 hosts.addAll(fault.hosts());
@@ -109,18 +105,8 @@ final class ActiveFaults {
                                                 || !it.effects().isEmpty()));
     }
 
-    /// Whether one of them loses or delays requests, instead of stopping nodes.
-    boolean degradeRequests() {
-        return degradesRequests;
-    }
-
     /// Whether one of them keeps the controller from the shards, or may do so.
     boolean mayPreventTakeovers() {
         return degradesRequests || hosts.contains(Topology.COORDINATOR.name());
-    }
-
-    /// When a fault last began or ended, in nanoseconds.
-    long lastChange() {
-        return lastChange;
     }
 }

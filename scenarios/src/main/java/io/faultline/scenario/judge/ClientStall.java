@@ -13,9 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 
-/// A period in which a client waited for a response although no fault was active. The liveness
-/// check ([ClientProgressCheck]) compares it with a bound. It is usually one call, but may span
-/// retries.
+/// A period in which a client waited for a response although no fault was active. A stated
+/// `progress` or `failover` bounds it. It is usually one call, but may span retries.
 ///
 /// @param faultFreePeriod the enclosing fault-free period
 /// @param span from the first call to the response, or to when the client last waited

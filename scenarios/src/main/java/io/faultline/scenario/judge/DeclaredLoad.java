@@ -34,7 +34,7 @@ record DeclaredLoad(Rate rate, List<RateChange> schedule, boolean isOpenLoop) {
     }
 
     /// The periods in which the schedule exceeds the rate. The last may never end.
-    List<Interval> peaks(Phases phases, long endNanos) {
+    private List<Interval> peaks(Phases phases, long endNanos) {
         var peaks = new ArrayList<Interval>();
         long since = RunTimeline.NEVER;
         for (var change : schedule) {
@@ -54,5 +54,22 @@ record DeclaredLoad(Rate rate, List<RateChange> schedule, boolean isOpenLoop) {
 
     boolean varies() {
         return !schedule.isEmpty();
+    }
+
+    /// The periods in which any load of a scenario may be higher than at first.
+    static List<Interval> peaksIn(Scenario scenario, long endNanos) {
+        var phases = scenario.phases();
+        var peaks = new ArrayList<Interval>();
+        in(scenario).values().forEach(it -> peaks.addAll(it.peaks(phases, endNanos)));
+        scenario.workload()
+                .ifPresent(it ->
+                        peaks.addAll(
+                                new DeclaredLoad(it.rate(), it.schedule(), true)
+                                        .peaks(phases, endNanos)));
+        peaks.removeIf(it -> it.from() > endNanos);
+        if (scenario.system().loadProfile(phases, scenario.seed()).isPresent()) {
+            peaks.add(new Interval(phases.start().nanos(), phases.parts().quiet().nanos()));
+        }
+        return peaks;
     }
 }

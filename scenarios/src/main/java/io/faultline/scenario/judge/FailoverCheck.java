@@ -30,7 +30,6 @@ import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Watched;
 import io.faultline.scenario.FailoverBound;
-import io.faultline.scenario.client.Clients;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -97,15 +96,7 @@ final class FailoverCheck {
                 bound.nodes().isEmpty()
                         ? history.setup().replicaGroups()
                         : List.of(bound.nodes().stream().map(NodeId::name).toList());
-        var declared = run.scenario().clients().map(Clients::hosts).orElse(Set.of());
-        long end = run.endTime().nanos();
-        var series =
-                CallSeries.in(
-                        run.trace(),
-                        history.timeline(),
-                        run.clientHistory().timedCalls(end),
-                        declared,
-                        end);
+        var series = CallSeries.in(run);
         losses = findTolerableLosses();
         waits =
                 losses.stream()
@@ -119,8 +110,7 @@ final class FailoverCheck {
     }
 
     private long allowedNanos(Wait wait) {
-        return bound.within().toNanos()
-                + (wait.hasWorked ? 0 : DefaultProgressBound.MIN_BOUND_NANOS);
+        return bound.within().toNanos() + (wait.hasWorked ? 0 : Deadline.PATIENCE.toNanos());
     }
 
     private Optional<Wait> violation() {

@@ -1,5 +1,6 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.report.goal.Aftermath;
 import io.faultline.report.goal.Goal;
 import io.faultline.report.goal.OwnGoal;
@@ -12,6 +13,7 @@ import io.faultline.scenario.Eventually;
 import io.faultline.scenario.format.Own;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /// Checks the liveness goals under a scenario's `expect.eventually`. Each goal must be reached by a
@@ -22,9 +24,7 @@ final class GoalCheck implements Check {
     public List<Judgement> judge(FinishedRun run) {
         return run.expectations().eventually().stream()
                 .map(goal ->
-                        ProgramsReturn.appliesTo(goal, run.history())
-                                ? new ProgramsReturn(run.scenario(), run.history()).judge()
-                                : judge(goal, run))
+                        hasDeadlineOfRecovery(goal, run) ? programsReturn(run) : judge(goal, run))
                 .map(it -> withJavaOnlyCaveat(it, run))
                 .toList();
     }
@@ -32,8 +32,9 @@ final class GoalCheck implements Check {
     /// Whether a run of programs has reached neither a goal nor its deadline.
     static boolean awaitsTime(Eventually expected, FinishedRun run) {
         var history = run.history();
-        if (ProgramsReturn.appliesTo(expected, history)) {
-            return new ProgramsReturn(run.scenario(), history).awaitsTime();
+        if (hasDeadlineOfRecovery(expected, run)) {
+            return programsReturn(run).answer() == Answer.INCONCLUSIVE
+                    && run.recoveryCheck().lasting.whyBeyondTheSystem().isEmpty();
         }
         var known = history.circumstances();
         var from = LateFault.in(run).map(LateFault::healedAt).orElse(known.phases().quiet());
@@ -42,6 +43,29 @@ final class GoalCheck implements Check {
                         .filter(it -> known.end().isBefore(from.plus(it)))
                         .isPresent()
                 && judge(expected, run).answer() == Answer.INCONCLUSIVE;
+    }
+
+    /// Whether it is `programs-up` with `within: auto`, the default of a Compose scenario.
+    private static boolean hasDeadlineOfRecovery(Eventually expected, FinishedRun run) {
+        return run.history().programs().isPresent()
+                && expected.within().limit().isEmpty()
+                && expected.goal().equals(new ProgramsUp().name());
+    }
+
+    private static Judgement programsReturn(FinishedRun run) {
+        var check = CheckKind.EVENTUALLY.idWithKey(new ProgramsUp().name());
+        var hosts = run.history().programs().orElseThrow();
+        return new PendingHosts(run.recoveryCheck())
+                .down().stream()
+                        .filter(it -> !hosts.isClient(it.host()))
+                        .map(it -> run.recoveryCheck().judge(check, it))
+                        .min(Comparator.comparing(it -> it.answer() != Answer.VIOLATED))
+                        .orElseGet(() ->
+                                Judgement.held(
+                                        check,
+                                        Concern.LIVENESS,
+                                        "no program stayed down",
+                                        run.history().watchedSince(SimTime.ZERO)));
     }
 
     /// A program that hangs is not up, but only the threads of Java programs are examined.

@@ -34,14 +34,17 @@ final class OccurrenceCheck implements Check {
                 results.add(
                         Diagnosis.named(label)
                                 .map(kind ->
-                                        kind.never(label, run.diagnosisFindings(), run.history()))
+                                        kind.never(
+                                                label,
+                                                run.diagnosisFindings(kind::equals),
+                                                run.history()))
                                 .orElseGet(() -> checkNever(Occurrence.named(label), run)));
             }
         }
         for (var label : run.expectations().sometimes()) {
             results.add(
                     Diagnosis.named(label)
-                            .map(kind -> kind.sometimes(label, run.diagnosisFindings()))
+                            .map(kind -> kind.sometimes(label, run.diagnosisFindings(kind::equals)))
                             .orElseGet(() -> checkSometimes(Occurrence.named(label), run)));
         }
         return results;

@@ -73,14 +73,9 @@ record PartialList(
                 new Interval(
                         run.trace().get(before.getLast().invocationIndex()).time().nanos(),
                         run.trace().get(after.getFirst().endIndex().orElseThrow()).time().nanos());
-        var faults =
-                new Disruptions(
-                        run.scenario(),
-                        run.clientHistory().timedCalls(run.endTime().nanos()),
-                        run.timeline(),
-                        run.endTime().nanos());
+        var faults = run.recoveryCheck().disruptions;
         boolean isAtFault =
-                faults.mergedIntervals().stream()
+                faults.periods().stream()
                         .anyMatch(it ->
                                 it.from() <= boundary.to()
                                         && it.to() >= boundary.from()
@@ -88,7 +83,7 @@ record PartialList(
         boolean isPageSize =
                 items.size() % MIN_PAGE_SIZE == 0 || Integer.bitCount(items.size()) == 1;
         boolean mayBeStuck = isOldest && run.clientHistory().requests().defersWrites();
-        boolean hasFaults = faults.firstFaultTime() < run.endTime().nanos();
+        boolean hasFaults = !faults.periods().isEmpty();
         return Optional.of(
                 new PartialList(
                         read,

@@ -9,11 +9,11 @@ import io.faultline.report.diagnosis.History;
 import io.faultline.report.diagnosis.ProgramSetup;
 import io.faultline.report.sequence.StruckCall;
 import io.faultline.report.text.Printable;
-import io.faultline.report.timeline.EntityRole;
 import io.faultline.report.timeline.FaultPeriod;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Hint;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
 import io.faultline.report.verdict.Occurrence;
@@ -28,7 +28,6 @@ import io.faultline.scenario.program.PreparedPrograms;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +82,10 @@ final class ProgramJudge extends HostJudge {
                     .filter(it -> !run.timeline().hasStarted(it, run.endTime().nanos() - 1))
                     .map(this::neverStarted)
                     .forEach(results::add);
-            var due = dueRedeliveries(run);
+            var due =
+                    dueRedeliveries(run).stream()
+                            .filter(it -> !DueRedeliveries.isGuess(it))
+                            .toList();
             // The other episodes of a run have tested something, and a note names this one.
             if (!due.isEmpty() && !new NeededEvents(scenario).hasEpisodes()) {
                 results.add(neverRedelivered(due.getFirst()));
@@ -94,13 +96,30 @@ final class ProgramJudge extends HostJudge {
 
     /// Clients read their lists after the quiet phase, so that must last until the redelivery.
     @Override
-    Set<Awaiting> awaiting(FinishedRun run, boolean isExtended) {
-        var awaited = EnumSet.noneOf(Awaiting.class);
-        awaited.addAll(super.awaiting(run, isExtended));
+    void adjustAwaited(Set<Awaiting> awaited, FinishedRun run) {
+        super.adjustAwaited(awaited, run);
         if (!dueRedeliveries(run).isEmpty()) {
             awaited.add(scenario.clients().isPresent() ? Awaiting.REDELIVERY : Awaiting.TIME);
         }
-        return awaited;
+    }
+
+    /// A lease that is guessed from the text of a request decides no verdict.
+    @Override
+    List<Hint> hints(FinishedRun run) {
+        if (new NeededEvents(scenario).hasEpisodes()
+                || scenario.expect().whenRecovered().period().isPresent()) {
+            return List.of();
+        }
+        return dueRedeliveries(run).stream()
+                .filter(DueRedeliveries::isGuess)
+                .limit(1)
+                .map(it ->
+                        new Hint(
+                                "a job may be delivered again",
+                                "the run ended while %s may still deliver a job to %s again, if its lease is as long as it seems"
+                                        .formatted(it.from(), it.to()),
+                                "recovered: { period: 15m }"))
+                .toList();
     }
 
     private static List<CallObserved> dueRedeliveries(FinishedRun run) {
@@ -218,15 +237,5 @@ final class ProgramJudge extends HostJudge {
     @Override
     public List<String> composeNotes() {
         return ComposeNotes.ofScenario(programs, scenario);
-    }
-
-    @Override
-    List<EntityRole> roles(FinishedRun run) {
-        return scenario.roles().map(it -> EntityRole.ofPrograms(run.trace(), it)).orElse(List.of());
-    }
-
-    @Override
-    List<Symptom> stalledWork(FinishedRun run) {
-        return StoppedWork.ofPrograms(run);
     }
 }

@@ -1,7 +1,5 @@
 package io.faultline.scenario.judge;
 
-import static io.faultline.scenario.judge.StallDescriptions.formatInstant;
-
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.Printed;
@@ -119,8 +117,8 @@ record SettledStateCheck(String name, StateCheck check, String host, FinishedRun
                         "%s; it has failed from %s to %s; if the system is only slow to settle, raise clients.settleWithin"
                                 .formatted(
                                         evidence,
-                                        formatInstant(runs.getFirst().fromNanos()),
-                                        formatInstant(witness.time().nanos())),
+                                        Quantity.instant(runs.getFirst().fromNanos()),
+                                        Quantity.instant(witness.time().nanos())),
                         OptionalInt.of(witness.index()))
                 .about(List.of(host))
                 .withSummary(evidence);
@@ -130,7 +128,7 @@ record SettledStateCheck(String name, StateCheck check, String host, FinishedRun
         return Judgement.held(
                 CheckKind.STATE_CHECK.idWithKey(name),
                 Concern.SAFETY,
-                outcome + " at " + formatInstant(nanos),
+                outcome + " at " + Quantity.instant(nanos),
                 Watched.once("run", new SimTime(nanos)));
     }
 

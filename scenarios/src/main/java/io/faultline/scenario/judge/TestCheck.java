@@ -1,11 +1,10 @@
 package io.faultline.scenario.judge;
 
-import static io.faultline.scenario.judge.StallDescriptions.formatInstant;
-
 import io.faultline.kernel.Trace;
 import io.faultline.model.history.ClientReadiness.Role;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.FaultPeriod;
 import io.faultline.report.timeline.Interval;
 import io.faultline.report.timeline.RunTimeline;
 import io.faultline.report.verdict.Answer;
@@ -17,10 +16,8 @@ import io.faultline.report.verdict.Note;
 import io.faultline.report.verdict.Watched;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.Clients;
-import io.faultline.scenario.format.OptionalLimit;
 import io.faultline.scenario.judge.TestRuns.TestRun;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -32,9 +29,8 @@ public final class TestCheck {
     private final RunTimeline timeline;
     private final TestRuns runs;
     private final Disruptions disruptions;
-    private final DefaultProgressBound defaultBound;
 
-    /// When the last disruption ended, of those that did.
+    /// When the last disruption began or ended.
     private final long calmSince;
 
     private TestCheck(
@@ -42,20 +38,13 @@ public final class TestCheck {
             Scenario scenario,
             RunTimeline timeline,
             TestRuns runs,
-            Disruptions disruptions,
-            long endNanos) {
+            Disruptions disruptions) {
         this.host = host;
         this.scenario = scenario;
         this.timeline = timeline;
         this.runs = runs;
         this.disruptions = disruptions;
-        defaultBound =
-                new DefaultProgressBound(scenario.faults(), timeline, disruptions, List.of());
-        calmSince =
-                disruptions.mergedIntervals().stream()
-                        .mapToLong(Interval::to)
-                        .filter(it -> it < endNanos)
-                        .reduce(timeline.lastFaultEndNanos().orElse(0), Math::max);
+        calmSince = disruptions.lastChange();
     }
 
     /// One for each host of such a program.
@@ -69,8 +58,9 @@ public final class TestCheck {
         if (hosts.isEmpty()) {
             return List.of();
         }
-        var disruptions =
-                new Disruptions(scenario, history.timedCalls(endNanos), timeline, endNanos);
+        var disruptions = Disruptions.of(scenario, timeline.faults(), timeline, endNanos);
+        // A test that is suspended does not run, so that excuses no failure of it.
+        disruptions.periods().removeAll(timeline.testPauses());
         return hosts.stream()
                 .map(it ->
                         new TestCheck(
@@ -78,8 +68,7 @@ public final class TestCheck {
                                 scenario,
                                 timeline,
                                 new TestRuns(it, trace, history),
-                                disruptions,
-                                endNanos))
+                                disruptions))
                 .toList();
     }
 
@@ -100,7 +89,7 @@ public final class TestCheck {
 
     boolean expectsSomething(FinishedRun run) {
         return !is(Role.LOAD)
-                || run.progressCheck().isPresent() && !run.timeline().faults().isEmpty();
+                || run.expectations().checksProgress() && !run.timeline().faults().isEmpty();
     }
 
     /// Whether the outcome of a test judges the calls of a host, so that these need no other proof.
@@ -133,7 +122,9 @@ public final class TestCheck {
         return unusable.failureWithoutFault(
                         timeline.testPauses().stream()
                                 .mapToLong(Interval::from)
-                                .reduce(disruptions.firstFaultTime(), Math::min))
+                                .reduce(
+                                        Math.min(disruptions.firstStart(), run.endTime().nanos()),
+                                        Math::min))
                 .or(() -> unusable.reachedNothing(run))
                 .or(() -> pass.map(this::held));
     }
@@ -149,11 +140,8 @@ public final class TestCheck {
 
     private boolean isRecoveryExpected() {
         return timeline.lastFaultEndNanos().isPresent()
-                && (statedBound().isPresent() || defaultBound.damageBefore(calmSince).isEmpty());
-    }
-
-    private Optional<Long> statedBound() {
-        return scenario.expect().progress().flatMap(OptionalLimit::limit).map(Duration::toNanos);
+                && (scenario.expect().statedProgress().isPresent()
+                        || timeline.faults().stream().noneMatch(FaultPeriod::damagesData));
     }
 
     private long verifyNanos() {
@@ -192,13 +180,9 @@ public final class TestCheck {
                 .toList();
     }
 
-    /// For how long it may fail. That includes the time that the system took for its first start.
+    /// For how long it may fail.
     private long allowedNanos() {
-        return statedBound()
-                .orElseGet(() ->
-                        defaultBound.boundAfterOutage(lastPass().toNanos(), calmSince)
-                                + firstPassSince(0).orElseThrow().fromNanos()
-                                - runs.ofWarmup().getFirst().fromNanos());
+        return Deadline.allowed(scenario.expect()).toNanos();
     }
 
     /// Its last run, if that failed although it began after the allowed time.
@@ -220,7 +204,7 @@ public final class TestCheck {
                 Concern.SAFETY,
                 "passed at %s; %s of %s since the warm-up failed"
                         .formatted(
-                                formatInstant(pass.toNanos()),
+                                Quantity.instant(pass.toNanos()),
                                 Quantity.count(
                                         later.stream().filter(it -> !it.hasPassed()).count()),
                                 Quantity.count(later.size(), "run")),
@@ -237,11 +221,11 @@ public final class TestCheck {
                         "%s; it last passed at %s, and %s from %s to %s failed with no fault active (%s: %s); %s"
                                 .formatted(
                                         summary,
-                                        formatInstant(lastPass().toNanos()),
+                                        Quantity.instant(lastPass().toNanos()),
                                         Quantity.count(failures.size(), "run"),
-                                        formatInstant(failures.getFirst().fromNanos()),
-                                        formatInstant(last.toNanos()),
-                                        statedBound().isPresent()
+                                        Quantity.instant(failures.getFirst().fromNanos()),
+                                        Quantity.instant(last.toNanos()),
+                                        scenario.expect().statedProgress().isPresent()
                                                 ? "limit"
                                                 : "default of expect.progress",
                                         Quantity.time(allowedNanos()),
@@ -267,7 +251,7 @@ public final class TestCheck {
                         Concern.COMPLETION,
                         Answer.INCONCLUSIVE,
                         "%s last passed at %s, but %s"
-                                .formatted(host, formatInstant(lastPass().toNanos()), reason))
+                                .formatted(host, Quantity.instant(lastPass().toNanos()), reason))
                 .about(List.of(host));
     }
 
@@ -278,7 +262,8 @@ public final class TestCheck {
 
     /// The calls of a load are its only evidence.
     private Optional<Judgement> withoutCalls(FinishedRun run) {
-        if (run.progressCheck().isEmpty()
+        if (!run.expectations().checksProgress()
+                || run.startupFailure().isPresent()
                 || !run.isComplete()
                 || run.clientHistory().calls().stream().anyMatch(it -> it.client().equals(host))) {
             return Optional.empty();

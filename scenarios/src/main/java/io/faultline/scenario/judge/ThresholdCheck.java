@@ -18,6 +18,7 @@ import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -91,11 +92,22 @@ public final class ThresholdCheck implements Check {
         return all;
     }
 
-    /// Whether a scenario says itself how many calls may fail.
-    static boolean boundsErrors(Scenario scenario) {
-        return scenario.thresholds().keySet().stream()
-                .map(it -> Judge.part(it).metric())
-                .anyMatch(it -> it == ProgramMetrics.ERROR_RATE || it == Metrics.REQUESTS_FAILED);
+    /// The share of calls that may fail in a system that has recovered. A bound on their number
+    /// allows any share.
+    static double allowedErrorRate(Scenario scenario) {
+        var allowed = new ArrayList<Double>();
+        for (var it : thresholdsOf(scenario)) {
+            var metric = it.part().metric();
+            boolean isOfTheEnd =
+                    !Set.of("warmup", "chaos")
+                            .contains(it.part().tags().getOrDefault(Tag.DURING, ""));
+            if (isOfTheEnd
+                    && (metric == ProgramMetrics.ERROR_RATE || metric == Metrics.REQUESTS_FAILED)) {
+                boolean isUpperBound = !it.comparison().holds(Double.MAX_VALUE, it.bound());
+                allowed.add(metric == ProgramMetrics.ERROR_RATE && isUpperBound ? it.bound() : 1);
+            }
+        }
+        return allowed.isEmpty() ? 0 : Collections.min(allowed);
     }
 
     /// Whether a result is that of a threshold on a number of events.

@@ -104,7 +104,8 @@ record UnreadCalls(String client, List<Connection> connections, boolean areFixtu
                         ? it.inconclusive(describe() + ", so they cannot be measured")
                         : it);
         results.removeIf(it -> it.check().equals(progress) && it.answer() != Answer.VIOLATED);
-        if (run.progressCheck().isPresent()
+        if (run.expectations().checksProgress()
+                && run.startupFailure().isEmpty()
                 && results.stream().noneMatch(it -> it.check().equals(progress))) {
             results.add(
                     new Judgement(

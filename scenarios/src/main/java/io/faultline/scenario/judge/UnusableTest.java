@@ -1,6 +1,7 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.model.history.ClientReadiness.Role;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.CheckKind;
@@ -66,7 +67,7 @@ record UnusableTest(String host, TestRuns runs) {
                                 "%s failed at %s, before any fault: it %s"
                                         .formatted(
                                                 host,
-                                                StallDescriptions.formatInstant(it.toNanos()),
+                                                Quantity.instant(it.toNanos()),
                                                 runs.describeOutcome(it)),
                                 "the test or the service is flaky"));
     }

@@ -2,6 +2,7 @@ package io.faultline.model.runtime.net;
 
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.history.DueRedeliveries;
 import io.faultline.model.history.DueRedeliveries.Delivery;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.model.observation.CallObserved.CallSent;
@@ -17,7 +18,6 @@ import java.util.OptionalLong;
 /// that is never resumed outlasts the default timeouts: 30 s for JetStream and share groups, 45 s
 /// for Kafka's other groups, and 30 s until RabbitMQ's heartbeat finds a restarted host.
 final class UnreadDeliveries {
-    private static final String NAME = "deliver *";
 
     private final Map<CallSent, Link> links = new LinkedHashMap<>();
     private List<RedeliveryWindow> windows = List.of();
@@ -31,7 +31,7 @@ final class UnreadDeliveries {
     ///   it is unknown
     /// @return whether the windows have changed
     boolean add(NodeId broker, NodeId client, Duration timeout) {
-        var call = new CallSent(broker, client, NAME, Access.READ);
+        var call = new CallSent(broker, client, DueRedeliveries.UNREAD, Access.READ);
         var known =
                 links.computeIfAbsent(
                         call,

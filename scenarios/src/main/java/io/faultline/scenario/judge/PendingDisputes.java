@@ -11,6 +11,7 @@ import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.SplitBrain;
 import io.faultline.report.invariant.Invariants;
 import io.faultline.report.text.Ranks;
+import io.faultline.scenario.Symptom;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +25,7 @@ import java.util.TreeSet;
 
 /// Finds the disputes of a model that are not settled when a run ends: a split brain, a job that
 /// runs twice, and a peer that stays excluded.
-final class OwnershipSymptoms {
+final class PendingDisputes {
     /// A scenario that tolerates a violation of one of these expects two owners or leaders.
     private static final Set<String> EXCLUSIVITY =
             Set.of(
@@ -33,9 +34,10 @@ final class OwnershipSymptoms {
                     Invariants.ONE_LEADER_A_TERM.key(),
                     Invariants.ONE_MAJORITY_RULES.key());
 
-    private OwnershipSymptoms() {}
+    private PendingDisputes() {}
 
-    static List<Symptom> find(FinishedRun run, ActiveFaults faults) {
+    static List<Pending> in(RecoveryCheck recovery, ActiveFaults faults) {
+        var run = recovery.run;
         var found = new ArrayList<String>();
         var expect = run.expectations();
         if (faults.areNone()
@@ -52,7 +54,9 @@ final class OwnershipSymptoms {
         found.addAll(duplicateJobs(run));
         found.addAll(excludedPeers(run, faults));
 
-        return found.stream().map(it -> new Symptom(it, List.of(), true)).toList();
+        return found.stream()
+                .map(it -> new Pending(Symptom.WRONG_BELIEF, "", it, recovery.period))
+                .toList();
     }
 
     /// A permanent exclusion of a peer outlasts the faults. A peer that was excluded under the

@@ -6,6 +6,7 @@ import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.observation.DiskObserved.JournalRefused;
 import io.faultline.model.observation.ElectionObserved;
+import io.faultline.model.observation.MemberObserved.SelfStopped;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.NodePaused;
 import io.faultline.model.observation.Observed.NodeReplaced;
@@ -20,15 +21,19 @@ import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.course.Course;
 import io.faultline.report.course.Leaders;
 import io.faultline.report.text.Ranks;
+import io.faultline.scenario.Symptom;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Finds what is still wrong with the shards and the controller of a model when a run ends.
-final class ShardSymptoms {
+/// The shards and nodes of a model that are down or held for failed, and a controller that is
+/// missing.
+final class PendingShards {
 
+    private final RecoveryCheck recovery;
     private final FinishedRun run;
     private final ActiveFaults faults;
     private final SortedSet<PartitionId> down = new TreeSet<>();
@@ -40,8 +45,9 @@ final class ShardSymptoms {
     private boolean isLeaderMeantToLeave;
     private boolean hasMajority = true;
 
-    ShardSymptoms(FinishedRun run, ActiveFaults faults) {
-        this.run = run;
+    PendingShards(RecoveryCheck recovery, ActiveFaults faults) {
+        this.recovery = recovery;
+        run = recovery.run;
         this.faults = faults;
         course = new Course(run.history().significant());
         leaders = course.leaders();
@@ -77,22 +83,19 @@ final class ShardSymptoms {
         return node.equals(Topology.COORDINATOR);
     }
 
-    List<Symptom> find() {
+    List<Pending> find() {
         failed.removeIf(it -> down.contains(it) || faults.accountFor(it));
         down.removeIf(faults::accountFor);
-        var symptoms = new ArrayList<Symptom>();
-        if (!down.isEmpty()) {
-            symptoms.add(symptom(describe(down) + " down"));
-        }
-        if (!failed.isEmpty()) {
-            symptoms.add(symptom(describe(failed) + " up, but still declared failed"));
-        }
-        var unserved = unservedShards();
-        if (symptoms.isEmpty() && !unserved.isEmpty()) {
-            symptoms.add(
-                    symptom(
-                            describe(unserved)
-                                    + " unavailable, and no other shard has taken over"));
+        var pending = new ArrayList<>(each(recovery, Symptom.DOWN, down, "down"));
+        pending.addAll(
+                each(recovery, Symptom.WRONG_BELIEF, failed, "up, but still declared failed"));
+        if (down.isEmpty() && failed.isEmpty()) {
+            pending.addAll(
+                    each(
+                            recovery,
+                            Symptom.DOWN,
+                            unservedShards(),
+                            "unavailable, and no other shard has taken over"));
         }
         if (course.has(ElectionObserved.class)) {
             // A leader that takes its turn by a rule, not by votes, needs no majority of followers.
@@ -101,25 +104,45 @@ final class ShardSymptoms {
                             ? leaders.majorityLeader().isPresent()
                             : !leaders.claimedLeaderships().isEmpty();
             if (hasMajority && !hasLeader && !isLeaderMeantToLeave) {
-                symptoms.add(symptom("there is no leader"));
+                pending.add(
+                        new Pending(
+                                Symptom.WRONG_BELIEF, "", "there is no leader", recovery.period));
             }
         } else if (isControllerDown && !faults.hit(Topology.COORDINATOR)) {
-            symptoms.add(symptom("the controller is down"));
+            pending.add(down(Topology.COORDINATOR.name(), "the controller is down"));
         }
-        refusingJournals.forEach(it -> symptoms.add(symptom(it + " refuses its damaged journal")));
-        if (symptoms.isEmpty() && hasMajority && !isLeaderMeantToLeave && !isControllerDown) {
-            symptoms.addAll(new ProgressSymptoms(run, faults).find());
+        refusingJournals.forEach(it -> pending.add(down(it, it + " refuses its damaged journal")));
+        for (var entry : run.trace().only(SelfStopped.class)) {
+            var node = ((SelfStopped) entry.what()).node();
+            if (entry.time().nanos() > recovery.period.from()
+                    && !faults.hit(node)
+                    && !run.expects(entry)) {
+                pending.add(
+                        down(node.name(), "%s stopped itself at %s".formatted(node, entry.time())));
+            }
         }
-
-        return symptoms;
+        return pending;
     }
 
-    private static Symptom symptom(String description) {
-        return new Symptom(description, List.of(), true);
+    private Pending down(String node, String description) {
+        return new Pending(Symptom.DOWN, node, description, recovery.period);
     }
 
-    static String describe(SortedSet<PartitionId> shards) {
-        return Ranks.inWords(shards) + (shards.size() == 1 ? " is" : " are");
+    /// One symptom of those shards for which the scenario does not accept it.
+    static List<Pending> each(
+            RecoveryCheck recovery, Symptom symptom, Collection<PartitionId> all, String state) {
+        var shards = new TreeSet<>(all);
+        shards.removeIf(it -> recovery.isExcused(symptom, it.toString(), ""));
+        return shards.isEmpty()
+                ? List.of()
+                : List.of(
+                        new Pending(
+                                symptom,
+                                shards.first().toString(),
+                                Ranks.inWords(shards)
+                                        + (shards.size() == 1 ? " is " : " are ")
+                                        + state,
+                                recovery.period));
     }
 
     /// Those whose data no shard serves. A fault accounts for its target only until the system

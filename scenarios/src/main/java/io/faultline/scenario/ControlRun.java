@@ -1,0 +1,50 @@
+package io.faultline.scenario;
+
+import io.faultline.report.Unchecked;
+import io.faultline.scenario.entity.BoundedCache;
+import io.faultline.scenario.entity.SideRun;
+import io.faultline.scenario.judge.Behaviour;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/// Keeps the runs of scenarios without their faults. All seeds of a scenario share one, so a seed
+/// has the same verdict alone as in a search.
+final class ControlRun {
+
+    private static final long SEED = 1;
+
+    private static final BoundedCache<List<?>, Behaviour> KNOWN = new BoundedCache<>();
+
+    private ControlRun() {}
+
+    /// @param scenario with its planned phases and its drawn faults
+    static Behaviour of(Scenario scenario, Function<Scenario, Behaviour> run) {
+        var calm = scenario.withFaults(List.of()).withSeed(SEED);
+        var code = calm.entities().isPresent() ? calm.entities().get().groups() : lastChanges(calm);
+        var classes = Thread.currentThread().getContextClassLoader();
+        return KNOWN.get(List.of(calm, code), () -> SideRun.call(classes, () -> run.apply(calm)));
+    }
+
+    /// Under `watch`, the same scenario runs again with other files.
+    private static List<Long> lastChanges(Scenario scenario) {
+        return scenario.system()
+                .inputs()
+                .map(ProgramInput::path)
+                .filter(Files::exists)
+                .map(it -> Unchecked.get(() -> lastChangeBelow(it)))
+                .toList();
+    }
+
+    private static long lastChangeBelow(Path root) throws IOException {
+        try (var files = Files.walk(root)) {
+            return files.filter(Files::isRegularFile)
+                    .mapToLong(it -> it.toFile().lastModified())
+                    .max()
+                    .orElse(0);
+        }
+    }
+}
