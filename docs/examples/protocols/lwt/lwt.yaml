@@ -6,4 +6,6 @@ entities:
   coordinator: { class: Lwt.java#Coordinator, replicas: 2, callTimeout: 200ms, bug: $bug }
 phases: { chaos: 6s, quiet: 3s }
 swarm: { faults: 20, nodes: replica }
-expect: { always: [linearizable] }
+expect:
+  always: [linearizable]
+  recovered: { except: [{ symptom: failed-calls }] } # Calls that contend time out, even without faults.

@@ -38,8 +38,8 @@ record Answers(String subject, String host, String method, List<Answers.One> all
         KEY
     }
 
-    /// By owner and subject. Without a refusal, an error or a timeout, there are none of an owner.
-    static Map<Owner, SortedMap<String, Answers>> in(FinishedRun run) {
+    /// Those since a time, by owner and subject.
+    static Map<Owner, SortedMap<String, Answers>> in(FinishedRun run, long since) {
         var byOwner = new EnumMap<Owner, SortedMap<String, Answers>>(Owner.class);
         Arrays.stream(Owner.values()).forEach(it -> byOwner.put(it, new TreeMap<>()));
         long end = run.endTime().nanos();
@@ -51,6 +51,7 @@ record Answers(String subject, String host, String method, List<Answers.One> all
             boolean isRequest = isOfEntities || !traffic.isAmongReplicas();
             traffic.series()
                     .attempts(end)
+                    .filter(it -> it.endedAt() >= since)
                     .forEach(it -> {
                         if (it.outcome() == AttemptSeries.Outcome.ANSWERED) {
                             own.add(
@@ -67,7 +68,7 @@ record Answers(String subject, String host, String method, List<Answers.One> all
                     });
         }
         for (var call : run.timedCalls()) {
-            if (!call.isUnfinished() && !run.isTest(call.client())) {
+            if (call.toNanos() >= since && !call.isUnfinished() && !run.isTest(call.client())) {
                 var operation = call.call().operationName();
                 var one =
                         new One(
@@ -100,7 +101,7 @@ record Answers(String subject, String host, String method, List<Answers.One> all
     }
 
     /// Those until a time.
-    List<One> until(long time) {
+    private List<One> until(long time) {
         int low = 0;
         int high = all.size();
         while (low < high) {
@@ -128,15 +129,21 @@ record Answers(String subject, String host, String method, List<Answers.One> all
         return has(period, it -> it == Kind.SERVED);
     }
 
-    /// The length of the last run of answers that meet a condition, since a time; 0 unless that run
-    /// is a streak, and has all answers of a period.
-    long streak(Interval period, long since, Predicate<Kind> condition) {
+    /// Whether it was not served in a period, nor by its last answer before that.
+    boolean isUnservedIn(Interval period) {
+        var known = until(period.to());
+        return !isServedIn(period) && !known.isEmpty() && known.getLast().kind() != Kind.SERVED;
+    }
+
+    /// The length of the last run of answers that meet a condition; 0 unless that run is a streak,
+    /// and has all answers of a period.
+    long streak(Interval period, Predicate<Kind> condition) {
         if (!has(period, condition) || has(period, condition.negate())) {
             return 0;
         }
         long length =
                 until(period.to()).reversed().stream()
-                        .takeWhile(it -> it.time() >= since && condition.test(it.kind()))
+                        .takeWhile(it -> condition.test(it.kind()))
                         .count();
         return length < STREAK ? 0 : length;
     }

@@ -49,7 +49,7 @@ public final class Behaviour {
                 loadEnd > plannedEnd && clients.values().stream().anyMatch(it -> !it.isOpenLoop())
                         ? plannedEnd
                         : 0;
-        answers = new Lazy<>(() -> Answers.in(run));
+        answers = new Lazy<>(() -> Answers.in(run, 0));
         work = new Lazy<>(() -> Work.in(run));
         visibility =
                 new Lazy<>(() ->
@@ -61,7 +61,7 @@ public final class Behaviour {
     }
 
     /// Computes every part, so that threads can share it.
-    Behaviour complete() {
+    public Behaviour complete() {
         List.of(answers, work, visibility, delays).forEach(Lazy::get);
         return this;
     }
@@ -99,8 +99,39 @@ public final class Behaviour {
         return windows.isEmpty() ? List.of(span) : windows;
     }
 
-    Map<Answers.Owner, SortedMap<String, Answers>> answers() {
-        return answers.get();
+    /// The most of some subjects that were not served in one period of a span, while others were.
+    ///
+    /// @param countsIdle whether one that is no longer called counts, as a standby does
+    int mostUnserved(
+            Answers.Owner owner,
+            List<Answers> subjects,
+            Interval span,
+            long length,
+            boolean countsIdle) {
+        var known = answers.get().get(owner);
+        var laterHalf = new Interval(span.from() + span.length() / 2, span.to());
+        int most = 0;
+        for (var window : windows(span, length)) {
+            int count = 0;
+            for (var subject : subjects) {
+                var there = known.get(subject.subject());
+                boolean isIdle = there == null || !there.has(laterHalf, _ -> true);
+                count += (isIdle ? countsIdle : there.isUnservedIn(window)) ? 1 : 0;
+            }
+            // At its start, a system may serve nobody.
+            if (window.to() == span.to() && countsIdle
+                    || known.values().stream().anyMatch(it -> it.isServedIn(window))) {
+                most = Math.max(most, count);
+            }
+        }
+        return most;
+    }
+
+    boolean hasServed(Answers.Owner owner, Answers subject) {
+        return answers.get()
+                .get(owner)
+                .get(subject.subject())
+                .isServedIn(new Interval(0, load.to()));
     }
 
     List<Work> work() {

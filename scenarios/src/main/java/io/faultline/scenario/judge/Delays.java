@@ -37,7 +37,6 @@ record Delays(List<Delays.One> all) {
             }
         }
         visibility.stream()
-                .filter(WriteVisibility::isWatched)
                 .flatMap(it -> it.load().stream())
                 .sorted(Comparator.comparingLong(Write::acknowledgedAt))
                 .forEach(it ->

@@ -34,7 +34,7 @@ final class GoalCheck implements Check {
         var history = run.history();
         if (hasDeadlineOfRecovery(expected, run)) {
             return programsReturn(run).answer() == Answer.INCONCLUSIVE
-                    && run.recoveryCheck().lasting.whyBeyondTheSystem().isEmpty();
+                    && new ExcessiveFaults(run, run.recoveryCheck().lasting).reason().isEmpty();
         }
         var known = history.circumstances();
         var from = LateFault.in(run).map(LateFault::healedAt).orElse(known.phases().quiet());

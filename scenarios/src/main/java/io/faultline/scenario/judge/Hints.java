@@ -57,7 +57,8 @@ final class Hints {
         if (before.length() > 0 && hints.against(own, before).isEmpty()) {
             return List.of();
         }
-        return recovery.control()
+        return run.control()
+                .get()
                 .map(it -> hints.against(it, it.loadedPart(it.load())))
                 .orElse(List.of());
     }
@@ -215,26 +216,24 @@ final class Hints {
     private Optional<Hint> lateness(
             String name, Delays delays, Delays usual, List<Interval> windows) {
         long median = delays.median(period, Delays.One::atMost).orElse(0);
-        if (usual == null
-                || median < NOTICEABLE_NANOS
-                || recovery.isExcused(Symptom.CHANGED_WORK, "", name)) {
+        long least = delays.median(period, Delays.One::atLeast).orElse(0);
+        if (least < NOTICEABLE_NANOS || recovery.isExcused(Symptom.CHANGED_WORK, "", name)) {
             return Optional.empty();
         }
-        var longest =
-                windows.stream()
-                        .flatMapToLong(it -> usual.median(it, Delays.One::atMost).stream())
-                        .max();
-        if (longest.isEmpty() || median <= FACTOR * longest.getAsLong()) {
+        long longest =
+                usual == null
+                        ? 0
+                        : windows.stream()
+                                .flatMapToLong(it -> usual.median(it, Delays.One::atMost).stream())
+                                .max()
+                                .orElse(0);
+        // Writes that are not deferred are visible at once, but rare calls may always be slow.
+        if (median <= FACTOR * longest || longest == 0 && !name.equals(Delays.VISIBILITY)) {
             return Optional.empty();
         }
         var subject =
                 name.equals(Delays.VISIBILITY) ? "writes appear late" : name + " has become slow";
-        long bound =
-                Math.max(
-                        longest.getAsLong(),
-                        delays.median(period, Delays.One::atLeast).orElseThrow()
-                                * FACTOR
-                                / (FACTOR + 1));
+        long bound = Math.max(longest, least * FACTOR / (FACTOR + 1));
         return Optional.of(
                 new Hint(
                         subject,
@@ -243,7 +242,7 @@ final class Hints {
                                         subject,
                                         Quantity.time(median),
                                         Quantity.time(period.length()),
-                                        Quantity.time(longest.getAsLong())),
+                                        Quantity.time(longest)),
                         "recovered: { inTime: %s }"
                                 .formatted(
                                         Durations.print(

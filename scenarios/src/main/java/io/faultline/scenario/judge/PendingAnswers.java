@@ -2,7 +2,6 @@ package io.faultline.scenario.judge;
 
 import io.faultline.model.Kind;
 import io.faultline.report.text.Quantity;
-import io.faultline.report.timeline.Interval;
 import io.faultline.scenario.Symptom;
 
 import java.util.ArrayList;
@@ -11,7 +10,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The hosts that answer only with errors, and the hosts, clients and keys that are never served.
@@ -22,7 +23,7 @@ record PendingAnswers(RecoveryCheck recovery) {
 
     List<Pending> find() {
         var pending = new ArrayList<Pending>();
-        var all = recovery.behaviour.answers();
+        var all = Answers.in(recovery.run, recovery.deadline.calmSince());
         for (var host : all.get(Answers.Owner.HOST).values()) {
             long errors = streak(host, it -> it == Answers.Kind.ERROR);
             if (errors > 0) {
@@ -37,7 +38,13 @@ record PendingAnswers(RecoveryCheck recovery) {
             }
         }
         if (!recovery.run.harmfulTimeline().faults().isEmpty()) {
-            all.forEach((owner, some) -> pending.addAll(neverServed(owner, some.values())));
+            all.forEach((owner, some) ->
+                    some.values().stream()
+                            .collect(
+                                    Collectors.groupingBy(
+                                            Answers::method, TreeMap::new, Collectors.toList()))
+                            .values()
+                            .forEach(it -> pending.addAll(neverServed(owner, it))));
         }
         return pending;
     }
@@ -49,14 +56,12 @@ record PendingAnswers(RecoveryCheck recovery) {
                                 || !recovery.run
                                         .timeline()
                                         .isUp(answers.host(), recovery.period.to()));
-        return isGone
-                ? 0
-                : answers.streak(recovery.loadPeriod, recovery.deadline.calmSince(), condition);
+        return isGone ? 0 : answers.streak(recovery.loadPeriod, condition);
     }
 
     private long unserved(Answers answers) {
         // Calls that go straight to a host that is kept out get no answer.
-        boolean countsSilence = answers.method().isEmpty() || !recovery.lasting.keepAnyOut();
+        boolean countsSilence = answers.method().isEmpty() || recovery.lasting.out().isEmpty();
         return streak(
                 answers,
                 it -> it != Answers.Kind.SERVED && (countsSilence || it != Answers.Kind.NONE));
@@ -79,30 +84,32 @@ record PendingAnswers(RecoveryCheck recovery) {
                                 all.stream().filter(it -> it.isServedIn(recovery.loadPeriod)))
                         .toList();
         if (suspects.size()
-                <= mostUnserved(
+                <= recovery.behaviour.mostUnserved(
                         owner,
                         active,
-                        recovery.behaviour,
                         recovery.behaviour.beforeFaults(),
+                        recovery.loadPeriod.length(),
                         false)) {
             return List.of();
         }
-        var control = recovery.control();
+        var control = recovery.run.control().get();
         int usual =
                 control.map(it ->
-                                mostUnserved(
-                                        owner, active, it, it.load(), owner != Answers.Owner.KEY))
+                                it.mostUnserved(
+                                        owner,
+                                        active,
+                                        it.load(),
+                                        recovery.loadPeriod.length(),
+                                        owner != Answers.Owner.KEY))
                         .orElse(0);
         if (suspects.size() <= usual) {
             return List.of();
         }
-        // Of several, the one that was last served is the one that has changed.
+        // Of several, one that has ever been served is the one that has changed.
         var culprit =
                 Collections.min(
                         suspects,
-                        Comparator.comparing(it ->
-                                it.all().stream()
-                                        .noneMatch(one -> one.kind() == Answers.Kind.SERVED)));
+                        Comparator.comparing(it -> !recovery.behaviour.hasServed(owner, it)));
         var fate =
                 culprit.has(recovery.loadPeriod, it -> it == Answers.Kind.REFUSED)
                         ? "were refused"
@@ -121,38 +128,6 @@ record PendingAnswers(RecoveryCheck recovery) {
                                         Quantity.count(active.size(), Kind.name(owner)),
                                         owner == Answers.Owner.HOST ? "gave" : "got",
                                         usual)));
-    }
-
-    /// The most of some subjects that another run does not serve in one period in which it works.
-    ///
-    /// @param countsIdle whether one that is no longer called counts, as a standby does
-    private int mostUnserved(
-            Answers.Owner owner,
-            List<Answers> subjects,
-            Behaviour other,
-            Interval span,
-            boolean countsIdle) {
-        var known = other.answers().get(owner);
-        var laterHalf = new Interval(span.from() + span.length() / 2, span.to());
-        int most = 0;
-        for (var window : Behaviour.windows(span, recovery.loadPeriod.length())) {
-            int count = 0;
-            for (var subject : subjects) {
-                var there = known.get(subject.subject());
-                if (there == null || !there.has(laterHalf, _ -> true)) {
-                    count += countsIdle ? 1 : 0;
-                } else if (!there.isServedIn(window)
-                        && !there.until(window.to()).isEmpty()
-                        && there.until(window.to()).getLast().kind() != Answers.Kind.SERVED) {
-                    count++;
-                }
-            }
-            if (known.values().stream().anyMatch(it -> it.isServedIn(window))
-                    || window.to() == span.to() && countsIdle) {
-                most = Math.max(most, count);
-            }
-        }
-        return most;
     }
 
     private Pending pending(Symptom symptom, Answers answers, String description) {

@@ -9,11 +9,6 @@ import io.faultline.report.invariant.history.TimedCall.Ending;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.Interval;
-import io.faultline.report.verdict.Answer;
-import io.faultline.report.verdict.CheckKind;
-import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Judgement;
-import io.faultline.report.verdict.Watched;
 import io.faultline.scenario.Symptom;
 
 import java.util.ArrayList;
@@ -21,7 +16,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -39,15 +33,13 @@ final class PendingCalls {
     private final FinishedRun run;
     private final Deadline deadline;
     private final Set<String> declared;
+    private final Lazy<List<CallSeries>> byLock;
     private final List<Series> all = new ArrayList<>();
 
     /// Looked up, never iterated.
     private final Map<String, TimedCall> lastCalls = new HashMap<>();
 
     private boolean hasClients;
-    private boolean hadWrites;
-    private int successes;
-    private long lastWriteAt = -1;
 
     /// The calls of one client and operation since the last fault.
     private final class Series {
@@ -89,24 +81,16 @@ final class PendingCalls {
         this.recovery = recovery;
         run = recovery.run;
         deadline = recovery.deadline;
+        byLock = new Lazy<>(() -> CallSeries.in(run));
         declared = run.scenario().clients().map(it -> it.clients().keySet()).orElse(Set.of());
         var byKey = new LinkedHashMap<Key, Series>();
         for (var call :
                 run.expectations().checksProgress() ? run.timedCalls() : List.<TimedCall>of()) {
-            if (recovery.lasting.excuse(call)) {
+            if (recovery.lasting.excuse(call) || run.isTest(call.client())) {
                 continue;
             }
-            boolean isTest = run.isTest(call.client());
-            hasClients |= !isTest;
-            hadWrites |= !isTest && !hadWrites && call.isWrite();
-            if (call.toNanos() < deadline.calmSince()) {
-                continue;
-            }
-            if (call.isSuccess()) {
-                successes++;
-                lastWriteAt = call.isWrite() ? call.toNanos() : lastWriteAt;
-            }
-            if (!isTest) {
+            hasClients = true;
+            if (call.toNanos() >= deadline.calmSince()) {
                 lastCalls.put(call.client(), call);
                 byKey.computeIfAbsent(
                                 new Key(call.client(), call.call().kind(), run.isFinalRead(call)),
@@ -150,21 +134,11 @@ final class PendingCalls {
                                 call.fromNanos(),
                                 Math.min(call.toNanos() - 1, recovery.period.from())),
                         call.toNanos());
-        return lockHeldPeriods.get().getOrDefault(call.call().object(), List.of()).stream()
+        return byLock.get().stream()
+                .filter(it -> it.noun().equals(CallSeries.noun(call.call())))
+                .limit(1)
+                .flatMap(it -> it.lockHeldPeriods().stream())
                 .anyMatch(it -> it.overlapLength(wait) > 0);
-    }
-
-    private final Lazy<Map<String, List<Interval>>> lockHeldPeriods =
-            new Lazy<>(this::findLockHeldPeriods);
-
-    private Map<String, List<Interval>> findLockHeldPeriods() {
-        var byLock = new HashMap<String, List<Interval>>();
-        for (var series : CallSeries.in(run)) {
-            if (!series.lockHeldPeriods().isEmpty()) {
-                byLock.put(series.attempts().getFirst().call().object(), series.lockHeldPeriods());
-            }
-        }
-        return byLock;
     }
 
     List<Pending> find() {
@@ -198,7 +172,7 @@ final class PendingCalls {
     }
 
     private Awaiting awaiting(Series series) {
-        var last = series.last();
+        var last = series.bad.getLast();
         return declared.contains(last.client()) && !run.isFinalRead(last) && !last.isUnfinished()
                         || run.timeline().hasExitedSuccessfully(last.client(), recovery.period.to())
                 ? Awaiting.LOAD
@@ -248,51 +222,5 @@ final class PendingCalls {
                         && run.callers().stream()
                                 .anyMatch(it -> run.timeline().isUp(it, recovery.period.to()));
         return mayCall ? Awaiting.TIME : Awaiting.NOTHING;
-    }
-
-    /// Why the calls do not show that the system works, although none is pending.
-    Optional<String> untested() {
-        boolean isExpected =
-                hasClients
-                        || run.expectations().statedProgress().isPresent()
-                                && run.tests().isEmpty()
-                                && !run.system().hasBeliefsOrRequests();
-        return isExpected && successes == 0
-                ? Optional.of("no call succeeded after " + recovery.lastDisruption())
-                : Optional.empty();
-    }
-
-    /// The result if none is pending; empty without clients.
-    Optional<Judgement> judge() {
-        var check = CheckKind.CLIENT_PROGRESS.idWithoutKey();
-        if (successes == 0) {
-            return untested()
-                    .map(it ->
-                            new Judgement(
-                                            check,
-                                            all.isEmpty() ? Concern.COVERAGE : Concern.LIVENESS,
-                                            Answer.INCONCLUSIVE,
-                                            it + "; let the clients go on calling")
-                                    .withSummary(it));
-        }
-        var watched =
-                Watched.since(new SimTime(deadline.calmSince()), successes, "successful call");
-        if (hadWrites && lastWriteAt < 0) {
-            return Optional.of(
-                    Judgement.held(
-                            CheckKind.READ_PROGRESS.idWithoutKey(),
-                            Concern.LIVENESS,
-                            "no write succeeded after %s; keep writing to check writes too"
-                                    .formatted(recovery.lastDisruption()),
-                            watched));
-        }
-        return Optional.of(
-                Judgement.held(
-                        check,
-                        Concern.LIVENESS,
-                        Quantity.count(successes, "call")
-                                + " succeeded after "
-                                + recovery.lastDisruption(),
-                        watched));
     }
 }

@@ -12,38 +12,38 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /// The clients whose acknowledged writes do not become visible in time.
-final class PendingWrites {
+record PendingWrites(RecoveryCheck recovery) {
 
-    private PendingWrites() {}
-
-    static List<Pending> in(RecoveryCheck recovery) {
+    List<Pending> find() {
         var pending = new ArrayList<Pending>();
         for (var visibility : recovery.behaviour.visibility()) {
             // Sessions may outrun a worker, as long as it catches up when they stop.
-            boolean isOpenLoop =
-                    recovery.run
-                            .scenario()
-                            .clients()
-                            .orElseThrow()
-                            .clients()
-                            .get(visibility.client())
-                            .isOpenLoop();
-            var period = isOpenLoop ? recovery.loadPeriod : recovery.period;
-            if (!isOpenLoop && recovery.deadline.stated().inTime().isPresent()) {
-                period = new Interval(recovery.loadPeriod.from(), period.to());
-            }
-            var late = lateWrites(visibility, period, recovery.deadline);
+            boolean isUnderLoad =
+                    isOpenLoop(visibility) || recovery.deadline.stated().inTime().isPresent();
+            var period = isUnderLoad ? recovery.loadPeriod : recovery.period;
+            var late = lateWrites(visibility, period);
             if (!late.isEmpty()) {
-                long longest = late.stream().mapToLong(Write::minDelayNanos).max().orElseThrow();
                 var description =
-                        "%s of %s %s not visible in time%s, one for at least %s"
+                        "%s of %s did not appear%s in time, one for at least %s"
                                 .formatted(
                                         Quantity.count(late.size(), "write"),
                                         visibility.client(),
-                                        late.size() == 1 ? "was" : "were",
                                         visibility.isCopy() ? " in its copy" : "",
-                                        Quantity.time(longest));
-                boolean needsLoad = isOpenLoop || recovery.deadline.stated().inTime().isPresent();
+                                        Quantity.time(
+                                                late.stream()
+                                                        .mapToLong(Write::minDelayNanos)
+                                                        .max()
+                                                        .orElseThrow()));
+                boolean needsLoad =
+                        isUnderLoad
+                                && (late.getLast().isSeen()
+                                        || recovery.period.to()
+                                                <= recovery.run
+                                                        .scenario()
+                                                        .phases()
+                                                        .parts()
+                                                        .verify()
+                                                        .nanos());
                 pending.add(
                         new Pending(
                                 Symptom.LATE_WRITES,
@@ -58,23 +58,53 @@ final class PendingWrites {
         return pending;
     }
 
-    /// A write that later ones have overtaken for good is lost, which is for the checks of the
-    /// history to judge.
-    private static List<Write> lateWrites(
-            WriteVisibility visibility, Interval period, Deadline deadline) {
+    private boolean isOpenLoop(WriteVisibility visibility) {
+        return recovery.run
+                .scenario()
+                .clients()
+                .orElseThrow()
+                .clients()
+                .get(visibility.client())
+                .isOpenLoop();
+    }
+
+    /// A write that a fault may have lost, and that later ones have overtaken, is for the checks of
+    /// the history to judge.
+    private List<Write> lateWrites(WriteVisibility visibility, Interval period) {
+        long calmSince = recovery.deadline.calmSince();
         var late = new ArrayList<Write>();
         for (var write : visibility.load()) {
             if (write.isSeen()) {
-                late.removeIf(it -> !it.isSeen());
+                late.removeIf(it -> !it.isSeen() && it.acknowledgedAt() <= calmSince);
             }
-            boolean isLate =
-                    write.missedAt() - Math.max(write.acknowledgedAt(), deadline.calmSince())
-                                    > deadline.inTime()
-                            || !write.isSeen() && write.acknowledgedAt() < period.from();
-            if (isLate && write.missedAt() >= period.from()) {
+            if (!write.isSeen() && write.acknowledgedAt() < period.from()
+                    || write.missedAt() >= period.from()
+                            && write.missedAt() - Math.max(write.acknowledgedAt(), calmSince)
+                                    > recovery.deadline.inTime()) {
                 late.add(write);
             }
         }
         return late;
+    }
+
+    /// Whether writes have waited longer in the final period than any did since the last fault, so
+    /// that only more load shows where that ends.
+    boolean areFallingBehind() {
+        var period = recovery.loadPeriod;
+        for (var visibility : recovery.behaviour.visibility()) {
+            long earlier = 0;
+            long recent = 0;
+            for (var write : isOpenLoop(visibility) ? visibility.load() : List.<Write>of()) {
+                if (write.missedAt() >= period.from()) {
+                    recent = Math.max(recent, write.minDelayNanos());
+                } else if (write.acknowledgedAt() >= recovery.deadline.calmSince()) {
+                    earlier = Math.max(earlier, write.minDelayNanos());
+                }
+            }
+            if (recent > earlier + recovery.run.expectations().slo().toNanos()) {
+                return !recovery.deadline.precedes(period);
+            }
+        }
+        return false;
     }
 }

@@ -126,7 +126,30 @@ public final class TestCheck {
                                         Math.min(disruptions.firstStart(), run.endTime().nanos()),
                                         Math::min))
                 .or(() -> unusable.reachedNothing(run))
+                .or(() -> relapse(run))
                 .or(() -> pass.map(this::held));
+    }
+
+    /// A test that passes and then fails again in the final period has not shown a recovery.
+    private Optional<Judgement> relapse(FinishedRun run) {
+        long since =
+                Math.max(
+                        firstPassSince(calmSince).map(TestRun::toNanos).orElse(Long.MAX_VALUE),
+                        run.recoveryCheck().deadline.finalPeriod(verifyNanos()).from());
+        return runs.finished().stream()
+                .filter(it -> !it.hasPassed() && it.fromNanos() >= since)
+                .findFirst()
+                .map(it ->
+                        new Judgement(
+                                        checkId(),
+                                        Concern.LIVENESS,
+                                        Answer.INCONCLUSIVE,
+                                        "%s passed after the last fault, but failed again at %s; %s"
+                                                .formatted(
+                                                        host,
+                                                        Quantity.instant(it.toNanos()),
+                                                        runs.quoteOutput(it)))
+                                .about(List.of(host)));
     }
 
     /// Whether more time would decide it.

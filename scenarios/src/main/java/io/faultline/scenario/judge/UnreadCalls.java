@@ -14,6 +14,7 @@ import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
 import io.faultline.report.verdict.Threshold;
 import io.faultline.scenario.Judge;
+import io.faultline.scenario.Symptom;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.program.ImageSettings;
 
@@ -104,7 +105,7 @@ record UnreadCalls(String client, List<Connection> connections, boolean areFixtu
                         ? it.inconclusive(describe() + ", so they cannot be measured")
                         : it);
         results.removeIf(it -> it.check().equals(progress) && it.answer() != Answer.VIOLATED);
-        if (run.expectations().checksProgress()
+        if (!run.recoveryCheck().isExcused(Symptom.FAILED_CALLS, client, "")
                 && run.startupFailure().isEmpty()
                 && results.stream().noneMatch(it -> it.check().equals(progress))) {
             results.add(
@@ -113,8 +114,8 @@ record UnreadCalls(String client, List<Connection> connections, boolean areFixtu
                                     Concern.COMPLETION,
                                     Answer.INCONCLUSIVE,
                                     describe()
-                                            + "; turn off TLS and HTTP/2, or set expect.progress:"
-                                            + " off to rely on its exit code")
+                                            + "; turn off TLS and HTTP/2 or, to rely on its exit code, expect recovered: { except: [{ symptom: failed-calls, host: %s }] }"
+                                                    .formatted(client))
                             .about(List.of(client)));
         }
     }
