@@ -135,7 +135,11 @@ public record HtmlReport() implements Report {
         html.appendRaw("<div><p class=\"kicker\">Faultline · run report</p>\n");
         html.write(
                 "<h1><span class=\"word\">%s</span> %s</h1>\n",
-                Html.capitalise(status.word()), result.scenario());
+                Html.capitalise(status.word()),
+                result.scenario()
+                        + (verdict.qualifiers().isEmpty()
+                                ? ""
+                                : " (" + verdict.qualifiers() + ")"));
         if (result.conclusion().reason().isPresent()
                 || result.impact().isPresent() && verdict.answer() == Answer.VIOLATED) {
             new Headline(result, List.of())
@@ -232,6 +236,12 @@ public record HtmlReport() implements Report {
                     urgent.isEmpty() ? " open" : "", Quantity.count(held.size(), "expectation"));
             judgements(held, result, html);
             html.appendRaw("</details>\n");
+        }
+        for (var hint : result.verdict().hints()) {
+            html.write(
+                    "<p class=\"note\"><b>Hint:</b> %s. To fail on it, expect"
+                            + " <code>%s</code></p>\n",
+                    times(result).in(hint.sentence()), hint.check());
         }
         for (var note : result.verdict().notes()) {
             html.write(

@@ -94,7 +94,23 @@ public record JUnitXml() implements Report {
             var name = judgement.name() + (times == 1 ? "" : " (" + times + ")");
             testCase(className, name, judgement, result, xml);
         }
+        hints(result, xml);
         line(xml, 0);
+        xml.writeEndElement();
+    }
+
+    private static void hints(Result result, XMLStreamWriter xml) throws XMLStreamException {
+        if (result.verdict().hints().isEmpty()) {
+            return;
+        }
+        line(xml, 2);
+        xml.writeStartElement("system-out");
+        for (var hint : result.verdict().hints()) {
+            xml.writeCharacters(
+                    permitted(
+                            "hint: %s\n  to fail on it, expect %s\n"
+                                    .formatted(hint.sentence(), hint.check())));
+        }
         xml.writeEndElement();
     }
 
