@@ -13,25 +13,36 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// How entities have failed to make progress: what they last achieved, and what they have repeated
-/// since.
+/// since. What repeated about as often at the healthy start, such as heartbeats, is left out.
 final class Stall {
     private static final int MIN_REPETITIONS = 3;
     private static final int MAX_CYCLE_STEPS = 16;
     private static final int MAX_CHANGES = 8;
 
+    /// A step is part of a loop if it has become more frequent by more than this factor.
+    private static final int MIN_GROWTH = 2;
+
     private final List<Line> progress = new ArrayList<>();
     private final List<Repetition> cycle;
     private final long since;
+    private final boolean isIdle;
 
     /// The steps of one kind between the same entities.
     ///
     /// @param second shows the cycle once it has settled
     record Repetition(Step second, SimTime until, int count) {}
 
-    private record StepKind(Step.Type type, String lane, String sender, String label) {}
+    private record StepKind(Step.Type type, String lane, String sender, String label) {
+
+        /// The same between any entities, because a change of roles makes no loop.
+        StepKind anywhere() {
+            return new StepKind(type, "", "", label);
+        }
+    }
 
     /// Counts the steps of one kind. It keeps none, because a large run has millions.
     private static final class Occurrences {
@@ -79,17 +90,34 @@ final class Stall {
                                 it.lane() + ": the last call that succeeds")));
         progress.sort(Comparator.comparing(Line::time));
         long end = trace.get(trace.size() - 1).time().nanos();
-        long lastGood =
+        var lastProgress =
                 history.lastTrue()
                         .or(() -> lastSuccess.map(it -> it.entry().time()))
-                        .map(SimTime::nanos)
-                        .orElse(0L);
+                        .map(SimTime::nanos);
+        long lastGood = lastProgress.orElse(0L);
         // An invariant that keeps turning false has no last progress; its cycle follows the faults.
         since =
                 end - lastGood < (end - timeline.lastChangeOfFaults()) / 2
                         ? timeline.lastChangeOfFaults()
                         : Math.max(lastGood, timeline.lastChangeOfFaults());
-        cycle = repetitions(messages, end);
+        var repeated = repeatedIn(messages, since, end);
+        isIdle = repeated.isEmpty();
+        long healthyUntil =
+                Math.min(timeline.firstFaultNanos(), Math.min(since, lastProgress.orElse(since)));
+        var usual = rates(repeatedIn(messages, 0, healthyUntil), healthyUntil);
+        var rates = rates(repeated, end - since);
+        repeated.keySet()
+                .removeIf(it ->
+                        rates.get(it.anywhere())
+                                <= MIN_GROWTH * usual.getOrDefault(it.anywhere(), 0.0));
+        // The rarest say most.
+        cycle =
+                repeated.values().stream()
+                        .sorted(Comparator.comparingInt(it -> it.count))
+                        .limit(MAX_CYCLE_STEPS)
+                        .sorted(Comparator.comparingInt(it -> it.secondIndex))
+                        .map(it -> it.toRepetition(messages))
+                        .toList();
     }
 
     private static Optional<Step> lastSuccess(EntityDetails.Messages messages) {
@@ -100,11 +128,12 @@ final class Stall {
         return last == null ? Optional.empty() : Step.of(last, messages.actorsByNode());
     }
 
-    /// Those that go on in the last half of the time; the rarest say most.
-    private List<Repetition> repetitions(EntityDetails.Messages messages, long end) {
+    /// The steps that repeat in a period, and go on in its last half.
+    private static Map<StepKind, Occurrences> repeatedIn(
+            EntityDetails.Messages messages, long from, long to) {
         var byKind = new LinkedHashMap<StepKind, Occurrences>();
         for (var entry : messages.trace()) {
-            if (entry.time().nanos() <= since) {
+            if (entry.time().nanos() <= from || entry.time().nanos() > to) {
                 continue;
             }
             var step = Step.of(entry, messages.actorsByNode()).orElse(null);
@@ -113,13 +142,16 @@ final class Stall {
                 byKind.computeIfAbsent(kind, _ -> new Occurrences()).add(step);
             }
         }
-        return byKind.values().stream()
-                .filter(it -> it.count >= MIN_REPETITIONS && it.lastTime > (since + end) / 2)
-                .sorted(Comparator.comparingInt(it -> it.count))
-                .limit(MAX_CYCLE_STEPS)
-                .sorted(Comparator.comparingInt(it -> it.secondIndex))
-                .map(it -> it.toRepetition(messages))
-                .toList();
+        byKind.values()
+                .removeIf(it -> it.count < MIN_REPETITIONS || it.lastTime <= (from + to) / 2);
+        return byKind;
+    }
+
+    private static Map<StepKind, Double> rates(Map<StepKind, Occurrences> repeated, long nanos) {
+        var rates = new LinkedHashMap<StepKind, Double>();
+        repeated.forEach(
+                (kind, it) -> rates.merge(kind.anywhere(), (double) it.count / nanos, Double::sum));
+        return rates;
     }
 
     /// From when on nothing more was achieved, in nanoseconds.
@@ -143,7 +175,10 @@ final class Stall {
                                     0,
                                     new SimTime(since),
                                     "",
-                                    "nothing repeats: the entities are idle")),
+                                    isIdle
+                                            ? "nothing repeats: the entities are idle"
+                                            : "nothing repeats more often than at the start of the"
+                                                    + " run")),
                     0);
         }
         var lines =
