@@ -145,8 +145,7 @@ public record Result(
                 : Optional.empty();
     }
 
-    /// The evidence for the failed checks of a run of programs, the earliest first; empty for a
-    /// model.
+    /// The evidence for the failed checks of a run of programs, safety first; empty for a model.
     public List<Evidence> evidence() {
         var evidence =
                 new ArrayList<>(programs().map(run -> run.evidence(verdict)).orElse(List.of()));
@@ -187,6 +186,15 @@ public record Result(
         return entityDetails
                 .filter(_ -> trace.size() > 0)
                 .map(it -> new MessageSequence(it, verdict, clientHistory));
+    }
+
+    /// The same result without the violations of other checks, so that all it says is about one.
+    public Result narrowedTo(String check) {
+        var kept =
+                verdict.judgements().stream()
+                        .filter(it -> it.answer() != Answer.VIOLATED || it.name().equals(check))
+                        .toList();
+        return RecordCopier.in(this, "verdict", verdict.with(kept, verdict.notes()));
     }
 
     /// The same result, whose evidence uses the passing runs of a search.

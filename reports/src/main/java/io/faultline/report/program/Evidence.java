@@ -69,6 +69,8 @@ public record Evidence(
         Optional<Lines> progress,
         Optional<Lines> cycle) {
 
+    public static final String CYCLE_TITLE = "The cycle that repeats";
+
     /// @param entry its index in the trace
     /// @param host empty for a fault
     /// @param text has several lines if it includes a stack trace
@@ -125,7 +127,7 @@ public record Evidence(
     List<Section> nonEmptySections() {
         return List.of(
                         new Section("Last progress", progress.orElse(Lines.NONE)),
-                        new Section("The cycle that repeats", cycle.orElse(Lines.NONE)),
+                        new Section(CYCLE_TITLE, cycle.orElse(Lines.NONE)),
                         new Section(LoadComparison.TITLE, load.orElse(Lines.NONE)),
                         new Section(WriteTrail.TITLE, requests.orElse(Lines.NONE)),
                         new Section("Last read of each server", replicas.orElse(Lines.NONE)),

@@ -17,7 +17,6 @@ import io.faultline.report.program.Evidence.Operation;
 import io.faultline.report.program.LogRecords.LogRecord;
 import io.faultline.report.program.SuspectSearch.Period;
 import io.faultline.report.text.Quantity;
-import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
@@ -178,7 +177,7 @@ final class EvidenceSearch {
         };
     }
 
-    /// The suspects for the earliest violation.
+    /// The suspects for the first violation.
     static List<SuspectLine> suspects(ProgramRun run, Verdict verdict) {
         return searchesForFailedChecks(run, verdict, 1).stream()
                 .flatMap(it -> it.suspects.suspects(true).stream())
@@ -187,14 +186,14 @@ final class EvidenceSearch {
 
     private static List<EvidenceSearch> searchesForFailedChecks(
             ProgramRun run, Verdict verdict, int limit) {
-        var searches =
+        var others =
                 verdict.judgements().stream()
-                        .filter(EvidenceSearch::hasEvidence)
+                        .filter(EvidenceSearch::hasEvidenceWithoutViolation)
                         .sorted(
-                                Comparator.comparing(
-                                                (Judgement it) -> it.answer() != Answer.VIOLATED)
-                                        .thenComparingInt(
-                                                it -> it.witness().orElse(Integer.MAX_VALUE)))
+                                Comparator.comparingInt(
+                                        it -> it.witness().orElse(Integer.MAX_VALUE)));
+        var searches =
+                Stream.concat(verdict.violations().stream(), others)
                         .limit(limit)
                         .map(check -> new EvidenceSearch(run, check))
                         .toList();
@@ -222,9 +221,9 @@ final class EvidenceSearch {
         return List.copyOf(evidence);
     }
 
-    private static boolean hasEvidence(Judgement check) {
+    private static boolean hasEvidenceWithoutViolation(Judgement check) {
         return switch (check.answer()) {
-            case VIOLATED -> true;
+            case VIOLATED -> false;
             case INCONCLUSIVE -> check.witness().isPresent();
             case HELD -> check.is(CheckKind.BREAKS);
         };

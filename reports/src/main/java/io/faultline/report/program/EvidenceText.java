@@ -85,7 +85,7 @@ public final class EvidenceText {
     }
 
     /// An empty line, the title, and the lines that are closest to the focus.
-    static List<String> formatSection(String title, Lines lines, SimTime focus, int limit) {
+    public static List<String> formatSection(String title, Lines lines, SimTime focus, int limit) {
         var text = new ArrayList<>(List.of("", title));
         var shown = new NearestInTime<Line>(focus, limit);
         lines.lines().forEach(line -> shown.add(line.time(), line));

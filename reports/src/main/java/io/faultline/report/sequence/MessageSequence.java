@@ -9,14 +9,12 @@ import io.faultline.report.program.Evidence;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.HostStatus;
 import io.faultline.report.timeline.RunTimeline;
-import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +38,7 @@ public final class MessageSequence {
     private final int witness;
     private final ChangeRecorder.History changes;
 
-    /// Present after a violation of liveness.
+    /// Present after a violation of liveness, and for hints without a violation.
     private final Optional<Stall> stall;
 
     private final StepSelection selection;
@@ -50,10 +48,7 @@ public final class MessageSequence {
         this.details = details;
         messages = details.messages();
         var timeline = new RunTimeline(messages.trace());
-        violation =
-                verdict.judgements().stream()
-                        .filter(it -> it.answer() == Answer.VIOLATED)
-                        .min(Comparator.comparingInt(it -> it.witness().orElse(Integer.MAX_VALUE)));
+        violation = verdict.violations().stream().findFirst();
         var anomaly = violation.flatMap(Judgement::anomaly);
         witness = violation.map(Judgement::witness).orElse(OptionalInt.empty()).orElse(-1);
         changes =
@@ -62,11 +57,14 @@ public final class MessageSequence {
                                         instanceof InvariantViolated(var name, _)
                         ? details.changes(name, witness)
                         : ChangeRecorder.History.NONE;
-        stall =
+        boolean mayLoop =
                 violation
-                        .filter(it ->
-                                it.concern() == Concern.LIVENESS && !timeline.hosts().isEmpty())
-                        .map(_ -> new Stall(messages, timeline, changes));
+                        .map(it -> it.concern() == Concern.LIVENESS)
+                        .orElse(!verdict.hints().isEmpty());
+        stall =
+                Optional.of(timeline)
+                        .filter(it -> mayLoop && !it.hosts().isEmpty())
+                        .map(it -> new Stall(messages, it, changes));
         var witnesses = new ArrayList<>(List.of(lastEntry(timeline)));
         anomaly.ifPresent(found ->
                 history.calls().stream()

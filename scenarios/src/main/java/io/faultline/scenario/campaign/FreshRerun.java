@@ -2,6 +2,7 @@ package io.faultline.scenario.campaign;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Selects the failing runs of a search that must be confirmed in a fresh JVM, as the printed
 /// replay command would run them: each that could become the lowest seed of its failure signature.
@@ -18,22 +19,26 @@ final class FreshRerun {
         return record.isFailure()
                 && !record.isProvisional()
                 && record.exitCode() != RunRecord.NOT_REPEATABLE
-                && record.seed()
-                        <= lowestReproducedSeeds.getOrDefault(record.signature(), Long.MAX_VALUE);
+                && record.byFailure().stream().anyMatch(this::isLowest);
     }
 
     /// Whether a clean run could become the lowest such seed to be confirmed.
     synchronized boolean isFirstClean(RunRecord record) {
-        return record.signature().isClean()
-                && record.seed()
-                        <= lowestReproducedSeeds.getOrDefault(record.signature(), Long.MAX_VALUE);
+        return record.signature().isClean() && isLowest(record);
+    }
+
+    private boolean isLowest(RunRecord record) {
+        return record.seed()
+                <= lowestReproducedSeeds.getOrDefault(record.signature(), Long.MAX_VALUE);
     }
 
     /// Returns the failure's record, marked as not reproducible if the rerun diverged.
     synchronized RunRecord markIfDiverged(RunRecord failure, RunRecord rerun) {
         var compared = failure.comparedWith(rerun, "the rerun in a fresh JVM");
         if (compared.exitCode() != RunRecord.NOT_REPEATABLE) {
-            lowestReproducedSeeds.merge(failure.signature(), failure.seed(), Math::min);
+            Stream.concat(Stream.of(failure), failure.byFailure().stream())
+                    .forEach(it ->
+                            lowestReproducedSeeds.merge(it.signature(), it.seed(), Math::min));
         }
         return compared;
     }

@@ -14,6 +14,7 @@ import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Tally;
 import io.faultline.report.program.LogProfile;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Hint;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -60,6 +61,9 @@ final class RunLine {
     private Boolean vacuous;
     private Boolean twice;
     private final SequencedMap<String, String> found = new LinkedHashMap<>();
+    private List<RunRecord.Violation> violations = List.of();
+    private List<Hint> hints = List.of();
+    private boolean safetyOnly;
     private SearchAssertions assertions = SearchAssertions.NONE;
     private Optional<Impact> impact = Optional.empty();
     private Optional<Guidance> guidance = Optional.empty();
@@ -86,6 +90,15 @@ final class RunLine {
             write(json, "findings", run.findings());
             if (!run.found().isEmpty()) {
                 write(json, "found", run.found());
+            }
+            if (!run.violations().isEmpty()) {
+                write(json, "violations", run.violations());
+            }
+            if (!run.hints().isEmpty()) {
+                write(json, "hints", run.hints());
+            }
+            if (run.safetyOnly()) {
+                json.writeBooleanProperty("safetyOnly", true);
             }
             json.writeStringProperty("ending", Kind.name(run.outcome().ending()));
             json.writeNumberProperty("virtualTime", run.outcome().clock().nanos());
@@ -208,6 +221,9 @@ final class RunLine {
             }
             case "findings" -> findings = readMap(json, new LinkedHashMap<>(), RunLine::text);
             case "found" -> readMap(json, found, RunLine::text);
+            case "violations" -> violations = readRecords(json, RunRecord.Violation.class);
+            case "hints" -> hints = readRecords(json, Hint.class);
+            case "safetyOnly" -> safetyOnly = json.getBooleanValue();
             case "ending" -> ending = Fields.constant(Outcome.Ending.class, text(json));
             case "virtualTime" -> virtualTime = json.getLongValue();
             case "events" -> events = json.getLongValue();
@@ -237,6 +253,9 @@ final class RunLine {
                 required(signature, "signature"),
                 required(findings, "findings"),
                 found,
+                violations,
+                hints,
+                safetyOnly,
                 new Outcome(
                         required(ending, "ending"),
                         new SimTime(required(virtualTime, "virtualTime")),
@@ -310,6 +329,10 @@ final class RunLine {
 
     private static <R extends Record> Optional<R> readRecord(JsonParser json, Class<R> type) {
         return Optional.of(((Fields) Fields.value(json)).as(type));
+    }
+
+    private static <R extends Record> List<R> readRecords(JsonParser json, Class<R> type) {
+        return ((List<?>) Fields.value(json)).stream().map(it -> ((Fields) it).as(type)).toList();
     }
 
     private static String text(JsonParser json) {

@@ -4,32 +4,38 @@ import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
 import io.faultline.model.observation.ProgramObserved.Printed;
-import io.faultline.report.Result;
+import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.worker.LostJvmException;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.OptionalInt;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /// What went wrong in a run, whichever partition it hit and whenever: runs with one signature have
 /// most likely one cause.
 ///
-/// It is the answer with the concerns violated, the judgement that was violated first, and the kind
-/// of the observation that did: `violated (safety): never quorum-lost ← quorum-lost`. What follows
-/// from that is left to the findings of the run, since a first mishap often draws different others
-/// after it.
+/// It is the answer, the concern and the name of one check, and for safety the kind of the
+/// observation that violated it: `violated (safety): never quorum-lost ← quorum-lost`. A run has
+/// one for [each violated check][#all], so that no failure hides another.
 ///
 /// @param text as it is stored and compared; empty if nothing is wrong
 public record Signature(String text) {
 
     /// Nothing is wrong.
     public static final Signature CLEAN = new Signature("");
+
+    /// Begins the signatures that can have an exact witness.
+    private static final String OF_SAFETY = "violated (safety";
 
     /// The same run went differently a second time.
     static final Signature NOT_REPEATABLE = new Signature("not repeatable");
@@ -40,19 +46,23 @@ public record Signature(String text) {
     /// Precedes the kind of the observation.
     private static final String ARROW = " ← ";
 
-    /// The earliest witness first; those without one have their place in the alphabet, after all
-    /// others.
+    /// Safety first. Only exact witnesses are compared, because the order of the others depends on
+    /// what the trace omits.
     private static final Comparator<Judgement> FIRST =
-            Comparator.<Judgement>comparingInt(
-                            judgement -> judgement.witness().orElse(Integer.MAX_VALUE))
-                    .thenComparing(judgement -> withoutNumbers(judgement.name()));
+            Comparator.<Judgement, Concern>comparing(it ->
+                            it.answer() == Answer.VIOLATED ? it.concern() : Concern.COMPLETION)
+                    .thenComparingInt(it -> exactWitness(it).orElse(Integer.MAX_VALUE))
+                    .thenComparing(it -> it.witness().isEmpty())
+                    .thenComparing(it -> withoutNumbers(it.name()));
 
-    /// A printed line is the witness of most checks of programs, so naming it tells nothing. Stored
-    /// signatures may still have it.
+    /// Stored signatures may still name a witness that is not exact, or a printed line. That is the
+    /// witness of most checks of programs, so naming it tells nothing.
     public Signature {
-        var printed = ARROW + Kind.name(Printed.class);
-        if (text.endsWith(printed)) {
-            text = text.substring(0, text.length() - printed.length());
+        int arrow = text.lastIndexOf(ARROW);
+        if (arrow >= 0
+                && (!text.startsWith(OF_SAFETY)
+                        || text.endsWith(ARROW + Kind.name(Printed.class)))) {
+            text = text.substring(0, arrow);
         }
     }
 
@@ -61,9 +71,33 @@ public record Signature(String text) {
         return stored.replace(ARROW, ", detected at the event ");
     }
 
-    /// The signature of a run.
+    /// The signature of a run: that of its first failure.
     public static Signature of(Run run) {
-        return run.failure().map(Signature::of).orElseGet(() -> of(run.result()));
+        return run.failure()
+                .map(Signature::of)
+                .orElseGet(() -> of(run.result().verdict(), run.result().trace()));
+    }
+
+    /// The signature of one check of a run; clean unless it is violated.
+    public static Signature of(Run run, String check) {
+        return violations(run).stream()
+                .filter(it -> it.name().equals(check))
+                .findFirst()
+                .map(it -> of(it, run.result().trace()))
+                .orElse(CLEAN);
+    }
+
+    /// Each violated check by its signature, that of the run first. Empty if the run broke down.
+    public static SequencedMap<Signature, Judgement> all(Run run) {
+        var all = new LinkedHashMap<Signature, Judgement>();
+        violations(run).forEach(it -> all.putIfAbsent(of(it, run.result().trace()), it));
+        return all;
+    }
+
+    private static List<Judgement> violations(Run run) {
+        return run.failure().isPresent()
+                ? List.of()
+                : run.result().verdict().violations().stream().sorted(FIRST).toList();
     }
 
     private static Signature of(SimulationException broken) {
@@ -96,22 +130,28 @@ public record Signature(String text) {
                         .findFirst();
     }
 
-    private static Signature of(Result result) {
-        var verdict = result.verdict();
-        var answer = verdict.answer();
-        if (answer == Answer.HELD) {
+    /// The signature of a run that has its verdict, also of a brief one.
+    public static Signature of(Verdict verdict, Trace trace) {
+        if (verdict.answer() == Answer.HELD) {
             return CLEAN;
         }
-        var concerns = verdict.violated().map(Kind::name).collect(Collectors.joining(", "));
+        return first(verdict)
+                .map(it -> of(it, trace))
+                .orElseGet(() -> new Signature("inconclusive: nothing was judged"));
+    }
+
+    private static Signature of(Judgement guilty, Trace trace) {
+        var witness = exactWitness(guilty);
         return new Signature(
-                Kind.name(answer)
-                        + (concerns.isEmpty() ? "" : " (" + concerns + ")")
+                Kind.name(guilty.answer())
+                        + (guilty.answer() == Answer.VIOLATED
+                                ? " (" + Kind.name(guilty.concern()) + ")"
+                                : "")
                         + ": "
-                        + first(verdict)
-                                .map(guilty ->
-                                        withoutNumbers(guilty.name())
-                                                + cause(guilty, result.trace()))
-                                .orElse("nothing was judged"));
+                        + withoutNumbers(guilty.name())
+                        + (witness.isPresent()
+                                ? ARROW + Kind.name(trace.get(witness.getAsInt()).what())
+                                : ""));
     }
 
     /// The judgement after which a run is called; nothing if all hold.
@@ -122,9 +162,17 @@ public record Signature(String text) {
                 .min(FIRST);
     }
 
-    private static String cause(Judgement guilty, Trace trace) {
-        var witness = guilty.witness();
-        return witness.isPresent() ? ARROW + Kind.name(trace.get(witness.getAsInt()).what()) : "";
+    /// The observation that is itself the violation. The witness of a diagnosis or of liveness is
+    /// often just the last entry at some time, which may be a timer that another trace omits.
+    private static OptionalInt exactWitness(Judgement judgement) {
+        boolean isDiagnosis =
+                judgement.is(CheckKind.NEVER)
+                        && Diagnosis.named(judgement.check().key()).isPresent();
+        return judgement.answer() == Answer.VIOLATED
+                        && judgement.concern() == Concern.SAFETY
+                        && !isDiagnosis
+                ? judgement.witness()
+                : OptionalInt.empty();
     }
 
     /// A name without the numbers of partitions and nodes, and without points in time.

@@ -12,6 +12,7 @@ import io.faultline.scenario.explain.Advice;
 import io.faultline.scenario.explain.ExplainPage;
 import io.faultline.scenario.explain.ExplainReport;
 import io.faultline.scenario.explain.Explanation;
+import io.faultline.scenario.explain.HintExplanation;
 import io.faultline.scenario.explain.ProgramExplanation;
 import io.faultline.scenario.explain.RerunLimits;
 import io.faultline.scenario.explain.Subject;
@@ -46,7 +47,8 @@ import java.util.function.BooleanSupplier;
                 + " reruns them with changes only if --remedies, --counterfactual, --no-return or"
                 + " an option of these analyses is given.",
             "The exit code is 0 if a violation was explained, 2 if the run has no violation, and 5"
-                    + " if it diverges from a run that this version recorded."
+                + " if it diverges from a run that this version recorded. Without a violation, it"
+                + " shows the hints, and the steps that entities keep repeating."
         },
         modelTransformer = ScenarioSource.OptionalName.class)
 final class ExplainCommand extends Subcommand {
@@ -58,6 +60,7 @@ final class ExplainCommand extends Subcommand {
             List.of("--counterfactual", "--no-return", "--window", "--pairs", "--rolls");
 
     @Mixin private RunSource source;
+    @Mixin private CheckOption check;
     @Mixin private Jobs jobs;
     @Mixin private ProgressOptions progress;
 
@@ -153,12 +156,11 @@ final class ExplainCommand extends Subcommand {
                 analyses || seeksRemedies(meant)
                         ? Optional.<ProgramExplanation>empty()
                         : stored(meant);
-        if (stored.isPresent()) {
+        if (stored.filter(it -> check.allows(it.evidence().getFirst().check())).isPresent()) {
             show(meant, stored.get(), Advice.NONE);
             return hint(meant);
         }
         var original = Original.of(meant.scenario(), Alteration.NONE);
-        var result = original.run().result();
         if (meant.isLost(original.run(), err)) {
             return Exit.NOT_REPEATABLE;
         }
@@ -166,25 +168,34 @@ final class ExplainCommand extends Subcommand {
             err.println(original.run().failure().get().getMessage());
             return Exit.INTERNAL;
         }
+        var whole = original.run().result();
+        var result = check.in(whole.verdict()).map(whole::narrowedTo).orElse(whole);
         var subject = Subject.of(meant.scenario(), result);
         if (subject.isEmpty()) {
-            var outage = ProgramExplanation.of(result).filter(ProgramExplanation::showsOutage);
-            if (outage.isPresent()) {
-                show(meant, outage.get(), Advice.of(result, Optional.empty()));
-            }
-            err.println(
-                    (outage.isPresent()
-                                    ? "faultline: the run is inconclusive: no violation in "
-                                    : "faultline: nothing to explain: no violation in ")
-                            + meant.command());
-            return Exit.NOTHING;
+            return explainWithoutViolation(meant, result);
         }
         var evidence =
                 analyses
                         ? Optional.<ProgramExplanation>empty()
                         : ProgramExplanation.of(result.comparedWith(source.passingRuns()));
         Results.prepare(folder == null ? Results.folder(meant.scenario().name()) : folder);
-        return explain(meant, original, subject.get(), evidence);
+        return explain(meant, original, result, subject.get(), evidence);
+    }
+
+    private int explainWithoutViolation(RunSource.Meant meant, Result result) throws IOException {
+        var outage = ProgramExplanation.of(result).filter(ProgramExplanation::showsOutage);
+        var remark = "nothing to explain";
+        if (outage.isPresent()) {
+            show(meant, outage.get(), Advice.of(result, Optional.empty()));
+            remark = "the run is inconclusive";
+        } else if (!result.verdict().hints().isEmpty()) {
+            var hints = HintExplanation.of(result, meant.command());
+            var text = hints.toText(lines);
+            show(meant, text, text, hints.toJson(), hints.toHtml());
+            remark = "the run has only hints";
+        }
+        stderr().println("faultline: " + remark + ": no violation in " + meant.command());
+        return Exit.NOTHING;
     }
 
     private boolean hasAnalysisOption() {
@@ -224,19 +235,22 @@ final class ExplainCommand extends Subcommand {
 
     private void show(RunSource.Meant meant, ProgramExplanation explanation, Advice advice)
             throws IOException {
-        var results = makeDirectory(meant);
         var text = explanation.toText(meant.command(), lines, advice);
-        var data = explanation.toJson(meant.command(), advice);
+        show(
+                meant,
+                isBrief() ? explanation.toBriefText(meant.command(), lines, advice) : text,
+                text,
+                explanation.toJson(meant.command(), advice),
+                explanation.toHtml(meant.command(), advice));
+    }
 
+    private void show(RunSource.Meant meant, String shown, String text, String data, String html)
+            throws IOException {
+        var results = makeDirectory(meant);
         WholeFile.write(results.resolve("explain.txt"), text);
         WholeFile.write(results.resolve("explain.json"), data);
-        var page =
-                WholeFile.write(
-                        results.resolve("explain.html"),
-                        explanation.toHtml(meant.command(), advice));
-
+        var page = WholeFile.write(results.resolve("explain.html"), html);
         Results.list(results, stderr());
-        var shown = isBrief() ? explanation.toBriefText(meant.command(), lines, advice) : text;
         print(json ? data : Launcher.rewriteReproduceLines(Path.of(""), shown), page);
     }
 
@@ -251,10 +265,12 @@ final class ExplainCommand extends Subcommand {
         }
     }
 
+    /// @param result without the violations that `--check` leaves out
     /// @param evidence present if it takes the place of the analyses
     private int explain(
             RunSource.Meant meant,
             Original original,
+            Result result,
             Subject subject,
             Optional<ProgramExplanation> evidence)
             throws IOException {
@@ -275,7 +291,6 @@ final class ExplainCommand extends Subcommand {
                         progress.progressStyle(),
                         () -> HowFar.ofRuns("explain", trials.runs() + asked.get()),
                         engine::interrupt)) {
-            var result = original.run().result();
             var advice = Advice.of(result, findRemedies(meant, result, subject, engine, isOver));
             if (evidence.isPresent()) {
                 ticker.silence();

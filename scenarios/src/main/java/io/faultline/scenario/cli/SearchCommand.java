@@ -36,6 +36,7 @@ import io.faultline.scenario.search.SearchReport;
 import io.faultline.scenario.search.SearchTally;
 import io.faultline.scenario.search.Shrinks;
 import io.faultline.scenario.search.Strategy;
+import io.faultline.scenario.shrink.Shrink;
 import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.store.FailureResults;
 import io.faultline.scenario.store.MachineLog;
@@ -388,12 +389,18 @@ final class SearchCommand extends Subcommand {
             }
             return;
         }
-        var failure = source.arguments(results) + " --seed " + first.getValue();
+        var group = report.summary().groups().get(first.getKey());
+        var failure =
+                source.arguments(results)
+                        + " --seed "
+                        + first.getValue()
+                        + Shrink.argumentsFor(group.check());
+        var shrunk = Optional.ofNullable(report.shrunk().get(first.getKey()));
         // Among redundant faults, an explanation cannot single out the ones that did the damage.
         var simplest =
-                report.shrunk().containsKey(first.getKey())
-                                && report.plan().scenario().system().shrinkRules().keepsSystem()
-                        ? source.arguments(results.resolve(SearchReport.file(first.getValue())))
+                shrunk.isPresent() && report.plan().scenario().system().shrinkRules().keepsSystem()
+                        ? source.arguments(results.resolve(SearchReport.file(group)))
+                                + Shrink.argumentsFor(shrunk.get().shrunk().check())
                         : failure;
         if (report.exitCode() != Exit.INTERNAL) {
             progress.suggestCommand("explain", simplest);

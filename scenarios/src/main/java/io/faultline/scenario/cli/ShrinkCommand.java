@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ShrinkCommand extends Subcommand {
 
     @Mixin private RunSource source;
+    @Mixin private CheckOption check;
     @Mixin private Jobs jobs;
     @Mixin private ProgressOptions progress;
 
@@ -78,6 +79,7 @@ final class ShrinkCommand extends Subcommand {
                     "faultline: nothing to shrink: no violation in %s".formatted(meant.command()));
             return Exit.NOTHING;
         }
+        var kept = check.in(first.result().verdict());
         var results =
                 folder == null ? Results.newFolder(meant.scenario().name(), "shrunk") : folder;
         if (Files.exists(results.resolve("result.json"))) {
@@ -102,6 +104,7 @@ final class ShrinkCommand extends Subcommand {
                     Shrink.of(
                             meant.scenario(),
                             first,
+                            kept,
                             engine,
                             engine.threads(),
                             left,
@@ -128,7 +131,9 @@ final class ShrinkCommand extends Subcommand {
                 progress.printHint("sequence diagram: " + file.resolveSibling("report.html"));
             }
             if (rules.keepsSystem() && first.failure().isEmpty()) {
-                progress.suggestCommand("explain", source.arguments(file));
+                progress.suggestCommand(
+                        "explain",
+                        source.arguments(file) + Shrink.argumentsFor(report.shrunk().check()));
             }
             return isInterrupted ? Exit.INTERRUPTED : Exit.OK;
         } catch (IllegalArgumentException e) {

@@ -13,7 +13,6 @@ import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.RunRecord;
-import io.faultline.scenario.campaign.Signature;
 
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -33,12 +32,12 @@ public record Subject(CheckId check, String finding, SimTime since, OptionalInt 
         return check.name();
     }
 
-    /// What there is to explain in a run: what was violated first, after which its signature is
-    /// called, or else a promise that was to be broken and was.
+    /// What there is to explain in a run: its first violation, safety before liveness, or else a
+    /// promise that was to be broken and was.
     public static Optional<Subject> of(Scenario scenario, Result result) {
         var verdict = result.verdict();
-        return Signature.first(verdict)
-                .filter(_ -> verdict.answer() == Answer.VIOLATED)
+        return verdict.violations().stream()
+                .findFirst()
                 .or(() -> verdict.judgements().stream().filter(Subject::isBreach).findFirst())
                 .map(judgement -> of(judgement, scenario, result));
     }

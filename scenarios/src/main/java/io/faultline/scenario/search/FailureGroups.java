@@ -71,11 +71,12 @@ final class FailureGroups {
     void add(RunRecord run) {
         if (run.signature().isClean()) {
             run.log().ifPresent(it -> passingRuns.addRun(it.templates()));
-        } else {
+        }
+        for (var failure : run.byFailure()) {
             var suspects = run.log().filter(_ -> run.isViolation()).map(LogProfile::suspects);
             failuresBySignature
-                    .computeIfAbsent(run.signature().text(), _ -> new ArrayList<>())
-                    .add(new Failure(SearchSummary.Group.of(run), suspects.orElse(List.of())));
+                    .computeIfAbsent(failure.signature().text(), _ -> new ArrayList<>())
+                    .add(new Failure(SearchSummary.Group.of(failure), suspects.orElse(List.of())));
         }
     }
 

@@ -109,7 +109,11 @@ public final class FirstFailureReports {
 
     /// Writes a run's report if the run may be among the first failures.
     public void writeIfFirstFailure(RunRecord record, Run run) {
-        if (record.signature().isClean() || !claimFirstOfSignature(record)) {
+        boolean isFirst = false;
+        for (var failure : record.byFailure()) {
+            isFirst |= claimFirstOfSignature(failure);
+        }
+        if (!isFirst) {
             return;
         }
         try {
@@ -170,6 +174,7 @@ public final class FirstFailureReports {
                 .map(SearchSummary.Group::seed)
                 .sorted()
                 .limit(MAX_REPORTS)
+                .distinct()
                 .toList();
     }
 

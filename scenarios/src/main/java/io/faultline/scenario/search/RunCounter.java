@@ -5,7 +5,9 @@ import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.SearchAssertions;
 import io.faultline.scenario.search.SearchSummary.Group;
 import io.faultline.scenario.search.SearchSummary.Seen;
+import io.faultline.scenario.search.SearchSummary.SeenHint;
 
+import java.util.HashSet;
 import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,6 +22,7 @@ final class RunCounter {
     private final SortedMap<Integer, Long> exitCodes = new TreeMap<>();
     private final SortedMap<String, Group> groups = new TreeMap<>();
     private final SortedMap<String, Seen> found = new TreeMap<>();
+    private final SortedMap<String, SeenHint> hints = new TreeMap<>();
     private final Coverage.Sum coverage = new Coverage.Sum();
     private final NavigableSet<String> fingerprints = new TreeSet<>();
     private final SortedMap<String, Long> assertions = new TreeMap<>();
@@ -27,6 +30,7 @@ final class RunCounter {
     private long failureCount;
     private long vacuous;
     private long twice;
+    private long safetyOnly;
 
     /// @return what the run has that no earlier one had
     SearchDiscovery add(RunRecord run) {
@@ -35,10 +39,20 @@ final class RunCounter {
         vacuous += run.vacuous() ? 1 : 0;
         twice += run.twice() ? 1 : 0;
         exitCodes.merge(run.exitCode(), 1L, Long::sum);
-        var signature = run.signature();
-        boolean isNewSignature =
-                !signature.isClean()
-                        && groups.merge(signature.text(), Group.of(run), Group::merge).count() == 1;
+        safetyOnly += run.safetyOnly() ? 1 : 0;
+        var newSignature = "";
+        for (var failure : run.byFailure().reversed()) {
+            var signature = failure.signature().text();
+            if (groups.merge(signature, Group.of(failure), Group::merge).count() == 1) {
+                newSignature = signature;
+            }
+        }
+        var names = new HashSet<String>(); // A seed counts once for a name.
+        for (var hint : run.hints()) {
+            if (names.add(hint.name())) {
+                hints.merge(hint.name(), new SeenHint(1, run.seed(), hint), SeenHint::merge);
+            }
+        }
         run.found()
                 .forEach((name, sentence) ->
                         found.merge(name, new Seen(1, run.seed(), sentence), Seen::merge));
@@ -48,10 +62,7 @@ final class RunCounter {
             fingerprints.removeLast();
         }
         return new SearchDiscovery(
-                runCount,
-                run.seed(),
-                isNewSignature ? signature.text() : "",
-                coverage.add(run.coverage()));
+                runCount, run.seed(), newSignature, coverage.add(run.coverage()));
     }
 
     long runCount() {
@@ -62,9 +73,10 @@ final class RunCounter {
         return failureCount;
     }
 
-    /// Whether a run has an unexpected finding that no counted run had.
+    /// Whether a run has an unexpected finding or a hint that no counted run had.
     boolean isFirstToFind(RunRecord run) {
-        return !found.keySet().containsAll(run.found().keySet());
+        return !found.keySet().containsAll(run.found().keySet())
+                || run.hints().stream().anyMatch(it -> !hints.containsKey(it.name()));
     }
 
     SearchSummary summary(PooledMetrics metrics) {
@@ -72,6 +84,8 @@ final class RunCounter {
                 exitCodes,
                 groups,
                 found,
+                hints,
+                safetyOnly,
                 coverage.total(),
                 metrics,
                 vacuous,

@@ -9,6 +9,7 @@ import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.RunRecord;
 
+import java.util.ArrayList;
 import java.util.Optional;
 
 /// The first line of a search's summary: the overall result, and the most severe thing that went
@@ -35,6 +36,18 @@ record SearchHeadline(SearchReport report) {
 
     /// The name of the scenario, and any qualification of the result.
     String subject() {
+        var qualifiers = new ArrayList<String>();
+        if (report.isSafetyOnly()) {
+            qualifiers.add("safety only");
+        }
+        if (!report.hints().isEmpty()) {
+            qualifiers.add(Quantity.count(report.hints().size(), "hint"));
+        }
+        return nameAndExtent()
+                + (qualifiers.isEmpty() ? "" : " (" + String.join(", ", qualifiers) + ")");
+    }
+
+    private String nameAndExtent() {
         var name = report.plan().scenario().name();
         if (report.conclusion().status() == Conclusion.Status.INTERRUPTED) {
             return name + ", " + new SearchConclusion(report).ofRuns().status().word() + " so far";

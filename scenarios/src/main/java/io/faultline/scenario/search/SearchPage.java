@@ -17,6 +17,7 @@ import io.faultline.scenario.campaign.Coverage;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.shrink.Shrink;
 import io.faultline.scenario.shrink.ShrinkPage;
 
 import java.nio.file.Files;
@@ -63,6 +64,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         }
         report.baseline().ifPresent(it -> writeBaseline(it, html));
         writeGroups(html);
+        writeHints(html);
         report.guided().ifPresent(it -> it.calls().write(progress.isEmpty(), html));
         report.summary()
                 .metrics()
@@ -230,6 +232,25 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         }
     }
 
+    private void writeHints(Html html) {
+        if (!report.hints().isEmpty()) {
+            CampaignHtml.writeSectionHeading("Hints", html);
+        }
+        for (var seen : report.hints()) {
+            html.write(
+                    "<div class=\"card\"><h3><span class=\"badge inconclusive\">%s</span> %s</h3>\n"
+                            + "<p>First seen with seed <b>%s</b>: %s</p>\n"
+                            + "<p>To fail on it, expect <code>%s</code></p>\n",
+                    Quantity.count(seen.count(), "run"),
+                    seen.first().name(),
+                    seen.seed(),
+                    Quantity.inMilliseconds(seen.first().sentence()),
+                    seen.first().check());
+            CampaignHtml.writeCommand("Reproduce", report.replayCommand(seen.seed()), html);
+            html.appendRaw("</div>\n");
+        }
+    }
+
     private void writeUnexercised(Html html) {
         if (!report.unexercisedFaultKinds().isEmpty()) {
             CampaignHtml.writeSectionHeading("Faults that no seed exercised", html);
@@ -383,11 +404,14 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             html.appendRaw("<p>The smallest scenario with the same failure needs ");
             html.appendText(shrunk.line());
             html.appendRaw(": <a href=\"");
-            html.appendRaw(SearchReport.shrunkDirectory(group.seed()) + "/" + ShrinkPage.NAME);
+            html.appendRaw(SearchReport.shrunkDirectory(group) + "/" + ShrinkPage.NAME);
             html.appendRaw("\">see what was removed</a>.</p>\n");
             CampaignHtml.writeCopyableText("Smallest scenario", shrunk.yaml(), html);
         } else if (!hasFile && report.firstFailingSeeds().containsKey(entry.getKey())) {
-            CampaignHtml.writeCommand("Shrink", replaceCommand(run, "shrink"), html);
+            CampaignHtml.writeCommand(
+                    "Shrink",
+                    replaceCommand(run, "shrink") + Shrink.argumentsFor(group.check()),
+                    html);
         }
         html.appendRaw("</div>\n");
     }

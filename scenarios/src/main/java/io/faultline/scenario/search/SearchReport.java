@@ -184,9 +184,12 @@ public record SearchReport(
         return seeds;
     }
 
-    /// The directory of a seed's shrunk failure, relative to the search's directory.
-    static String shrunkDirectory(long seed) {
-        return SHRUNK_DIRECTORY + "/seed-" + seed;
+    /// The directory of a group's shrunk failure, relative to the search's directory.
+    static String shrunkDirectory(SearchSummary.Group group) {
+        return SHRUNK_DIRECTORY
+                + "/seed-"
+                + group.seed()
+                + (group.place() > 1 ? "-" + group.place() : "");
     }
 
     /// The 95 % confidence interval for the fraction of seeds that fail. Empty if the sample is
@@ -243,6 +246,7 @@ public record SearchReport(
                         Comparator.<Map.Entry<String, SearchSummary.Group>>comparingInt(
                                         group -> RunRecord.gravity(group.getValue().exitCode()))
                                 .thenComparing(group -> -group.getValue().count())
+                                .thenComparing(group -> group.getValue().place())
                                 .thenComparing(Map.Entry::getKey))
                 .toList();
     }
@@ -258,9 +262,23 @@ public record SearchReport(
                 .toList();
     }
 
-    /// The shrunk scenario of a seed, relative to the directory of the search.
-    public static String file(long seed) {
-        return shrunkDirectory(seed) + "/shrunk.yaml";
+    /// The kinds of hint, the most frequent first.
+    List<SearchSummary.SeenHint> hints() {
+        return summary.hints().values().stream()
+                .sorted(Comparator.comparing(it -> -it.count()))
+                .toList();
+    }
+
+    /// Whether the search has passed, although no run could have shown that it has not recovered.
+    boolean isSafetyOnly() {
+        return conclusion().hasPassed()
+                && summary.safetyOnly() > 0
+                && summary.safetyOnly() == summary.runCount(0);
+    }
+
+    /// The shrunk scenario of a group, relative to the directory of the search.
+    public static String file(SearchSummary.Group group) {
+        return shrunkDirectory(group) + "/shrunk.yaml";
     }
 
     /// The command that reproduces a reported run.
@@ -327,6 +345,8 @@ public record SearchReport(
                 .with(
                         "found",
                         unexpectedFindings().stream().map(it -> json(it.getKey(), it.getValue())))
+                .withUnlessEmpty("hints", hints().stream().map(this::json).toList())
+                .with("safetyOnly", Optional.of(true).filter(_ -> isSafetyOnly()))
                 .withUnlessEmpty("uncounted", uncounted.stream().map(this::json).toList())
                 .withUnlessEmpty("assertions", summary.assertions().toJson())
                 .with(
@@ -384,7 +404,7 @@ public record SearchReport(
                 .with("fingerprint", group.fingerprint())
                 .with("findings", group.findings())
                 .with("replay", replayCommand(group.seed()))
-                .with("shrunk", smallest.map(_ -> file(group.seed())))
+                .with("shrunk", smallest.map(_ -> file(group)))
                 .with("needed", smallest.map(ShrinkReport::line))
                 .with("scenario", guided.map(_ -> GuidedScenarios.file(group.seed())));
     }
@@ -397,6 +417,12 @@ public record SearchReport(
                 .with("firstSeedText", Long.toString(seen.seed()))
                 .with("sentence", seen.sentence())
                 .with("replay", replayCommand(seen.seed()));
+    }
+
+    private JsonObject json(SearchSummary.SeenHint seen) {
+        var hint = seen.first();
+        return json(hint.name(), new SearchSummary.Seen(seen.count(), seen.seed(), hint.sentence()))
+                .with("check", hint.check());
     }
 
     private JsonObject json(RunRecord failure) {
@@ -497,7 +523,7 @@ public record SearchReport(
             lines.add("    " + reproductionHint(group.seed(), directory));
             if (shrunk.containsKey(entry.getKey())) {
                 lines.add("    needed:    " + shrunk.get(entry.getKey()).line());
-                lines.add("    shrunk:    " + file(group.seed()));
+                lines.add("    shrunk:    " + file(group));
             }
         }
         for (var failure : uncounted) {
@@ -536,7 +562,20 @@ public record SearchReport(
                 }
             }
         }
+        lines.addAll(describeHints(directory));
         return String.join("\n", lines) + "\n";
+    }
+
+    private List<String> describeHints(Optional<Path> directory) {
+        var lines = new ArrayList<String>();
+        for (var seen : hints()) {
+            lines.add("");
+            lines.add(Quantity.count(seen.count()) + " × hint: " + seen.first().name());
+            lines.add(findingWithSeed(seen.seed(), truncate(seen.first().sentence(), true)));
+            lines.add("    to fail on it, expect " + seen.first().check());
+            lines.add("    " + reproductionHint(seen.seed(), directory));
+        }
+        return lines;
     }
 
     /// Empty if the measurements of every run are pooled.

@@ -31,9 +31,7 @@ public final class SearchTally {
         } else if (record.exitCode() == Verdict.INCONCLUSIVE) {
             inconclusive++;
         }
-        if (!record.signature().isClean()) {
-            signatures.add(record.signature().text());
-        }
+        record.byFailure().forEach(it -> signatures.add(it.signature().text()));
     }
 
     public synchronized long failureCount() {

@@ -30,8 +30,10 @@ public record Shrinks(LocalEngine engine, Duration budget) {
         var left = new AtomicInteger(failures.size());
         var shrunk = new TreeMap<String, Future<Optional<Shrink.Shrunk>>>();
         try (var pool = Executors.newFixedThreadPool(engine.threads())) {
-            failures.forEach((signature, seed) ->
-                    shrunk.put(signature, pool.submit(() -> shrink(report, seed, end, left))));
+            for (var name : failures.keySet()) {
+                var group = report.summary().groups().get(name);
+                shrunk.put(name, pool.submit(() -> shrink(report, group, end, left)));
+            }
         }
         var all = new TreeMap<String, ShrinkReport>();
         shrunk.forEach((signature, one) ->
@@ -40,13 +42,17 @@ public record Shrinks(LocalEngine engine, Duration budget) {
     }
 
     private Optional<Shrink.Shrunk> shrink(
-            SearchReport report, long seed, long end, AtomicInteger left) {
+            SearchReport report, SearchSummary.Group group, long end, AtomicInteger left) {
         long begin = System.nanoTime();
         long share = (end - begin) / Math.ceilDiv(left.getAndDecrement(), engine.threads());
         return share <= 0
                 ? Optional.empty()
                 : Shrink.of(
-                        report.scenario(seed), engine, 1, () -> System.nanoTime() - begin >= share);
+                        report.scenario(group.seed()),
+                        group.check(),
+                        engine,
+                        1,
+                        () -> System.nanoTime() - begin >= share);
     }
 
     private static <T> T result(Future<T> future) {
@@ -67,8 +73,8 @@ public record Shrinks(LocalEngine engine, Duration budget) {
     /// Writes all that was shrunk into the folder of the search.
     public static void write(SearchReport report, Path folder) throws IOException {
         for (Map.Entry<String, ShrinkReport> shrunk : report.shrunk().entrySet()) {
-            long seed = report.summary().groups().get(shrunk.getKey()).seed();
-            shrunk.getValue().write(folder.resolve(SearchReport.shrunkDirectory(seed)));
+            var group = report.summary().groups().get(shrunk.getKey());
+            shrunk.getValue().write(folder.resolve(SearchReport.shrunkDirectory(group)));
         }
     }
 }

@@ -36,11 +36,14 @@ final class UncountedFailures {
                         failures.add(it);
                     }
                 });
-        failures.sort(
-                Comparator.comparingInt((RunRecord it) -> RunRecord.gravity(it.exitCode()))
-                        .thenComparingLong(RunRecord::seed));
         var signatures = new HashSet<Signature>(); // looked up, never iterated
-        return failures.stream().filter(it -> signatures.add(it.signature())).toList();
+        return failures.stream()
+                .flatMap(it -> it.byFailure().stream())
+                .sorted(
+                        Comparator.comparingInt((RunRecord it) -> RunRecord.gravity(it.exitCode()))
+                                .thenComparingLong(RunRecord::seed))
+                .filter(it -> signatures.add(it.signature()))
+                .toList();
     }
 
     /// Reads the logged runs that wait for the run of an earlier seed.

@@ -5,6 +5,8 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.PartitionPlaced;
+import io.faultline.report.text.ShellWords;
+import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ShrinkRules;
@@ -118,7 +120,16 @@ public final class Shrink {
             Scenario scenario,
             Run run,
             int runs,
-            boolean complete) {}
+            boolean complete) {
+
+        /// The name of the check that was kept, if the smallest scenario violates others too.
+        public Optional<String> check() {
+            var all = Signature.all(run);
+            return Optional.ofNullable(all.get(signature))
+                    .filter(_ -> all.size() > 1)
+                    .map(Judgement::name);
+        }
+    }
 
     private Shrink(ShrinkState reduced) {
         this.reduced = reduced;
@@ -132,8 +143,24 @@ public final class Shrink {
     /// @return nothing if the scenario is clean, or not even its own run could be made
     public static Optional<Shrunk> of(
             Scenario scenario, LocalEngine engine, int jobs, BooleanSupplier over) {
+        return of(scenario, Optional.empty(), engine, jobs, over);
+    }
+
+    /// The same for one of the violated checks; by default the first, which is about safety if any
+    /// is.
+    public static Optional<Shrunk> of(
+            Scenario scenario,
+            Optional<String> check,
+            LocalEngine engine,
+            int jobs,
+            BooleanSupplier over) {
         return ShrinkState.run(scenario, engine)
-                .flatMap(run -> of(scenario, run, engine, jobs, List.of(), over));
+                .flatMap(run -> of(scenario, run, check, engine, jobs, List.of(), over));
+    }
+
+    /// What selects a check on the command line of `shrink` and `explain`.
+    public static String argumentsFor(Optional<String> check) {
+        return check.map(it -> " --check " + ShellWords.quoted(it)).orElse("");
     }
 
     /// The same, if the run of the scenario is made already.
@@ -143,13 +170,14 @@ public final class Shrink {
     public static Optional<Shrunk> of(
             Scenario written,
             Run run,
+            Optional<String> check,
             LocalEngine engine,
             int jobs,
             List<String> left,
             BooleanSupplier over) {
         var scenario = written.drawn();
         var places = left.stream().map(Path::parse).toList();
-        var reduced = new ShrinkState(scenario, run, engine, jobs, places, over);
+        var reduced = new ShrinkState(scenario, run, check, engine, jobs, places, over);
         if (reduced.signature().isClean()) {
             return Optional.empty();
         }

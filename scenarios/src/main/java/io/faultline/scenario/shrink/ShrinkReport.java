@@ -135,7 +135,7 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
                         var run = Run.of(scenario, "NAME", "");
                         assertEquals(
                                 "SIGNATURE",
-                                Signature.of(run).text());
+                                Signature.of(ARGUMENTS).text());
                     }
                 }
                 """;
@@ -144,7 +144,9 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
                         .lines()
                         .map(line -> "            " + escaped(line) + "\n")
                         .reduce("", String::concat);
+        var arguments = shrunk.check().map(it -> "run, \"" + escaped(it) + "\"").orElse("run");
         return template.replace("NAME", testName())
+                .replace("ARGUMENTS", arguments)
                 .replace("SIGNATURE", escaped(shrunk.signature().text()))
                 .replace("SCENARIO            \"\"\"", indented + "            \"\"\"");
     }

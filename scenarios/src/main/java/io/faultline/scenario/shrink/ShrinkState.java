@@ -3,7 +3,6 @@ package io.faultline.scenario.shrink;
 import io.faultline.model.Kind;
 import io.faultline.model.fault.MessageDuplication;
 import io.faultline.report.invariant.history.HistoryCheck;
-import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Judge;
@@ -44,6 +43,7 @@ final class ShrinkState {
     private final List<Path> protectedPaths;
     private final BooleanSupplier budgetExhausted;
     private final Signature originalSignature;
+    private final Set<Signature> originalViolations;
     private final Optional<String> violatedCheck;
     private final boolean mayLoseMessages;
     private final Set<String> triedCandidates = new HashSet<>();
@@ -65,6 +65,7 @@ final class ShrinkState {
     private record Trial(
             Draft draft, Scenario parsedScenario, Optional<FutureTask<Optional<Run>>> run) {}
 
+    /// @param check the violated check to keep; by default the first
     /// @param parallelism the number of candidates that run in parallel
     /// @param protectedPaths the paths that must stay unmodified, with everything below them
     /// @param budgetExhausted checked before each run: whether the time budget is used up
@@ -72,6 +73,7 @@ final class ShrinkState {
     ShrinkState(
             Scenario smallestScenario,
             Run run,
+            Optional<String> check,
             LocalEngine engine,
             int parallelism,
             List<Path> protectedPaths,
@@ -84,8 +86,15 @@ final class ShrinkState {
         this.smallestDraft = Draft.of(ScenarioWriter.write(this.smallestScenario));
         this.run = run;
         this.mayLoseMessages = !SendCrashes.explainAllLosses(smallestScenario.faults());
-        this.originalSignature = Signature.of(run);
-        this.violatedCheck = Signature.first(run.result().verdict()).map(Judgement::name);
+        this.violatedCheck =
+                check.or(() ->
+                                run.result().verdict().violations().stream()
+                                        .findFirst()
+                                        .map(Judgement::name))
+                        .filter(_ -> run.failure().isEmpty());
+        this.originalSignature =
+                violatedCheck.map(it -> Signature.of(run, it)).orElseGet(() -> Signature.of(run));
+        this.originalViolations = Signature.all(run).keySet();
         for (var path : protectedPaths) {
             if (smallestDraft.at(path).isEmpty()) {
                 throw new IllegalArgumentException(
@@ -121,7 +130,23 @@ final class ShrinkState {
 
     /// The failure signature of the current scenario.
     Signature signature() {
-        return Signature.of(run);
+        return violation().map(it -> Signature.of(run, it.name())).orElse(originalSignature);
+    }
+
+    /// The violation that is kept, in the current run; empty if the failure is of another kind.
+    Optional<Judgement> violation() {
+        return violationIn(run);
+    }
+
+    private Optional<Judgement> violationIn(Run any) {
+        return Optional.ofNullable(Signature.all(any).get(originalSignature))
+                .or(() ->
+                        any.result().verdict().violations().stream()
+                                .filter(it ->
+                                        rules().keepsSystem()
+                                                && any.failure().isEmpty()
+                                                && violatedCheck.equals(Optional.of(it.name())))
+                                .findFirst());
     }
 
     /// The number of runs so far.
@@ -250,15 +275,15 @@ final class ShrinkState {
     }
 
     /// Whether a run shows the original failure. With real programs, it suffices that the same
-    /// check is violated: other violations, and their order, depend on thread scheduling.
+    /// check is violated: other violations, and their order, depend on thread scheduling. A model
+    /// must not gain a failure that precedes this one, because a removed setting may have broken it
+    /// in another way.
     private boolean showsSameFailure(Run again) {
-        return Signature.of(again).equals(originalSignature)
-                || rules().keepsSystem()
-                        && again.failure().isEmpty()
-                        && again.result().verdict().judgements().stream()
-                                .filter(judgement -> judgement.answer() == Answer.VIOLATED)
-                                .anyMatch(judgement ->
-                                        violatedCheck.equals(Optional.of(judgement.name())));
+        if (violatedCheck.isEmpty()) {
+            return Signature.of(again).equals(originalSignature);
+        }
+        return violationIn(again).isPresent()
+                && (rules().keepsSystem() || originalViolations.contains(Signature.of(again)));
     }
 
     private static <T> T awaitResult(FutureTask<T> run) {
@@ -341,7 +366,7 @@ final class ShrinkState {
     /// A shorter run cannot cause an observed violation of safety, as it can one of liveness.
     boolean mayShortenPhases() {
         return rules().shortensPhases()
-                && Signature.first(run().result().verdict())
+                && violation()
                         .filter(it ->
                                 it.concern() == Concern.SAFETY
                                         && it.witness().isPresent()

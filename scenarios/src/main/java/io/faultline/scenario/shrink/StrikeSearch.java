@@ -15,7 +15,6 @@ import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.StepSwarm;
-import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.execution.InProcessRunner;
 import io.faultline.scenario.execution.SimulationOutput;
 import io.faultline.scenario.execution.SimulationRunner;
@@ -87,12 +86,8 @@ final class StrikeSearch {
     }
 
     static void reduce(ShrinkState state) {
-        var violation =
-                Signature.first(state.run().result().verdict())
-                        .filter(it -> it.answer() == Answer.VIOLATED);
-        if (violation.isPresent()
-                && !state.smallestScenario().faults().isEmpty()
-                && state.run().failure().isEmpty()) {
+        var violation = state.violation();
+        if (violation.isPresent() && !state.smallestScenario().faults().isEmpty()) {
             new StrikeSearch(state, violation.get()).search();
         }
     }

@@ -17,6 +17,7 @@ import io.faultline.scenario.worker.LostJvmException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -65,10 +66,12 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
     public void writeMissingResults(
             SearchReport report, PassingRuns passing, LocalEngine engine, Consumer<String> remarks)
             throws IOException {
+        var seen = new HashSet<Long>(); // A seed can be the first of several groups.
         for (var first : report.firstFailingSeeds().entrySet()) {
             long seed = first.getValue();
             var directory = FirstFailureReports.seedDirectory(scenarios.directory(), seed);
-            if (!FirstFailureReports.reportedSeeds(report).contains(seed)
+            if (!seen.add(seed)
+                    || !FirstFailureReports.reportedSeeds(report).contains(seed)
                     || passing.runCount() == 0
                             && Files.exists(directory.resolve(Recorded.RESULT))) {
                 continue;

@@ -145,6 +145,8 @@ class SearchPageTest {
                         all.exitCodes(),
                         new TreeMap<>(),
                         found,
+                        all.hints(),
+                        all.safetyOnly(),
                         all.coverage(),
                         all.metrics(),
                         all.vacuous(),
