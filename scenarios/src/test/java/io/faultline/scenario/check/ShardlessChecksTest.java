@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// What holds of a system without partitions, which consists of actors of the user.
 class ShardlessChecksTest {
@@ -126,6 +127,7 @@ class ShardlessChecksTest {
         return Shrink.of(
                         scenario,
                         Run.of(scenario, "the same", ""),
+                        Optional.empty(),
                         new LocalEngine(1),
                         1,
                         left,

@@ -115,7 +115,7 @@ class SearchHeadlineTest {
     private void addGroup(long count, int exitCode, long seed, String check, String finding) {
         var findings = new LinkedHashMap<>(Map.of(check, finding));
         exitCodes.merge(exitCode, count, Long::sum);
-        groups.put(check, new Group(count, exitCode, seed, RunRecord.NOTHING, findings));
+        groups.put(check, new Group(count, exitCode, seed, RunRecord.NOTHING, findings, 0));
     }
 
     private String headline() {
