@@ -46,12 +46,7 @@ public record ProgramSetup(
     public enum Code {
         /// They serve from their start, and open no port.
         ENTITIES,
-        PROGRAMS;
-
-        /// Whether the log is all that shows the state of a host.
-        boolean speaksThroughLogs() {
-            return this == PROGRAMS;
-        }
+        PROGRAMS
     }
 
     boolean isOfEntities() {

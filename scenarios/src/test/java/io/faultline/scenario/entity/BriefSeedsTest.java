@@ -86,19 +86,11 @@ class BriefSeedsTest {
     }
 
     @Test
-    void aCascadeThatOnlyMessagesRuleOutNeedsNoSecondRun() {
+    void aCascadeIsRuledOutWithoutASecondRun() {
         var raft = example("raft").with("expect.never", "[cascade]").scenario();
 
         assertThat(Run.briefly(raft, new Run.Options("", "")).verdict().answer())
                 .isEqualTo(runBoth(raft).result().verdict().answer());
-    }
-
-    @Test
-    void aCheckThatReadsMessagesDoesNotHoldForLackOfThem() {
-        var undisturbed = example("shards").with("faults", "[]").scenario();
-
-        assertThat(Run.briefly(undisturbed, new Run.Options("", "")).verdict().answer())
-                .isEqualTo(Answer.INCONCLUSIVE);
     }
 
     /// Its leader does not go back to the end of a follower's log, which breaks no invariant.

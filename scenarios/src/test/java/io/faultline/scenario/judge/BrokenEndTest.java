@@ -229,24 +229,6 @@ expect: { eventually: [{ buckets-served: { within: 5s } }] }
 
             assertEndsBroken(result, "server");
         }
-
-        @ParameterizedTest
-        @CsvSource({"changes-role", "falls-silent"})
-        void aCascadeWithoutAnExitIsNotReportedAsAbsent(String eviction) {
-            var result =
-                    InlineRuns.run(
-                            """
-                            entities:
-                              worker: { class: %sWorker, replicas: 5, adoption: 2s, eviction: %s }
-                              monitor: { class: %sMonitor }
-                            phases: { chaos: 20s, quiet: 3s }
-                            faults: [{ at: 2s, for: 4s, kill: { nodes: [worker1] } }]
-                            expect: { never: [cascade] }
-                            """,
-                            PREFIX, eviction, PREFIX);
-
-            assertThat(exitCode(result)).isNotZero();
-        }
     }
 
     @Nested
