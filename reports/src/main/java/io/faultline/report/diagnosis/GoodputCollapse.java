@@ -373,7 +373,9 @@ public final class GoodputCollapse {
                         Latencies.of(
                                 tail.stream()
                                         .filter(it -> it.isSuccess() && !isTimely(it, latencyLimit))
-                                        .toList()));
+                                        .toList()),
+                        onset,
+                        waitNanos());
         long needed =
                 work.isVisible() && work.lateResponseCount() >= MIN_CALLS
                         ? MIN_COLLAPSE_NANOS
@@ -463,7 +465,12 @@ public final class GoodputCollapse {
     private boolean areFailuresSlow(List<TimedCall> tail) {
         return Latencies.of(tail.stream().filter(it -> !isTimely(it, latencyLimit)).toList())
                         .quantile(0.9)
-                >= Math.max(NOTICEABLE_LATENCY_NANOS, 2 * baselineLatency);
+                >= waitNanos();
+    }
+
+    /// A call that takes this long has had to wait.
+    private long waitNanos() {
+        return Math.max(NOTICEABLE_LATENCY_NANOS, 2 * baselineLatency);
     }
 
     /// Whether the calls after the load end with more successes than chance explains. Final reads

@@ -18,20 +18,60 @@ final class SustainingWork {
     /// The factor by which attempts per call must grow to count as amplification.
     private static final double AMPLIFICATION = 1.5;
 
+    /// A wait above this share of a timeout is that timeout.
+    private static final double NEARLY = 0.9;
+
     private final ProgramHistory run;
     private final Interval period;
     private final List<DependencyTraffic> traffic;
     private final Latencies slowSuccesses;
     private final Latencies lateResponses;
+    private final boolean hasOutgrownTimeout;
 
     /// @param period when goodput was low
     /// @param slowSuccesses those of that period
-    SustainingWork(ProgramHistory run, Interval period, Latencies slowSuccesses) {
+    /// @param onset when the trigger began
+    /// @param slowNanos an answer that takes this long has had to wait
+    SustainingWork(
+            ProgramHistory run,
+            Interval period,
+            Latencies slowSuccesses,
+            long onset,
+            long slowNanos) {
         this.run = run;
         this.period = period;
         this.slowSuccesses = slowSuccesses;
         traffic = run.dependencies().stream().filter(DependencyTraffic::isBetweenPrograms).toList();
         lateResponses = lateResponses(traffic);
+        hasOutgrownTimeout =
+                traffic.stream().anyMatch(it -> hasOutgrownTimeout(it, onset, slowNanos));
+    }
+
+    /// A server with a timeout of its own hides its queue, because it always responds after the
+    /// same time. But its responses have slowed down step by step to that time, while those of a
+    /// server that is stuck jump to it.
+    private boolean hasOutgrownTimeout(DependencyTraffic dependency, long onset, long slowNanos) {
+        var waits =
+                responseTimes(dependency, new Interval(onset, period.to()))
+                        .filter(it -> it >= slowNanos)
+                        .toList();
+        double timeout = NEARLY * new Latencies(waits).median();
+        var climb = waits.stream().takeWhile(it -> it < timeout).toList();
+        return !climb.isEmpty()
+                && climb.getFirst() < NEARLY * climb.getLast()
+                && responseTimes(dependency, period).filter(it -> it >= timeout).count()
+                        >= Latencies.MIN_COUNT;
+    }
+
+    /// Whether or not the caller was still waiting.
+    private Stream<Long> responseTimes(DependencyTraffic dependency, Interval during) {
+        return attempts(dependency, during)
+                .filter(SustainingWork::hasResponse)
+                .map(it -> it.lateResponseAt().orElse(it.endedAt()) - it.sentAt());
+    }
+
+    private static boolean hasResponse(Attempt attempt) {
+        return attempt.outcome() == Outcome.ANSWERED || attempt.lateResponseAt().isPresent();
     }
 
     private Latencies lateResponses(List<DependencyTraffic> dependencies) {
@@ -71,7 +111,7 @@ final class SustainingWork {
     /// Whether servers keep responding from a queue, and do not merely wait for a silent
     /// dependency.
     boolean isVisible() {
-        return (lateResponses.areSpread() || slowSuccesses.areRising())
+        return (lateResponses.areSpread() || slowSuccesses.areRising() || hasOutgrownTimeout)
                 && traffic.stream().noneMatch(this::isSilentDependency);
     }
 
@@ -81,10 +121,7 @@ final class SustainingWork {
                                 .filter(it -> it.outcome() == Outcome.ABANDONED)
                                 .count()
                         >= Latencies.MIN_COUNT / 2
-                && attempts(dependency, period)
-                        .noneMatch(it ->
-                                it.outcome() == Outcome.ANSWERED
-                                        || it.lateResponseAt().isPresent());
+                && attempts(dependency, period).noneMatch(SustainingWork::hasResponse);
     }
 
     /// Whether there is load that an overloaded server could be working on: retries, or requests
