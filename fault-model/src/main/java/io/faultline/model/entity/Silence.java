@@ -7,8 +7,8 @@ import java.util.Optional;
 ///
 /// @param since when the believer last heard from the peer
 /// @param work what has kept the peer or the believer from handling messages meanwhile
-/// @param mayBeNetwork whether a message of the peer that matters was lost or held meanwhile, or
-///   delays can be as long
+/// @param mayBeNetwork whether a message of the peer that matters was lost or held meanwhile, any
+///   between the two was lost recently while the peer was still heard, or delays can be as long
 /// @param isDirect whether the believer hears the peer itself, so that no other link matters
 public record Silence(long since, Optional<Work> work, boolean mayBeNetwork, boolean isDirect) {
 

@@ -63,9 +63,15 @@ final class SilenceRecorder {
 
     /// The truth about a peer that is being declared failed.
     ///
+    /// @param isOverdue whether the peer has been silent for much longer than usual
     /// @param undelivered the messages between the two that are lost or on their way; empty if the
     ///   believer may hear of the peer through others
-    Silence explain(EntityHost believer, EntityHost peer, long lastHeard, OptionalInt undelivered) {
+    Silence explain(
+            EntityHost believer,
+            EntityHost peer,
+            long lastHeard,
+            boolean isOverdue,
+            OptionalInt undelivered) {
         hasDeclaredFailure = true;
         long now = peer.deployment().now();
         long since = Math.max(lastHeard, now - MAX_SILENCE_NANOS);
@@ -86,8 +92,13 @@ final class SilenceRecorder {
                         .findFirst();
         boolean isMissing =
                 undelivered.isPresent() ? undelivered.getAsInt() > 0 : peer.lastLoss() >= since;
+        // Without an unusual silence, a declaration rests on other traffic, such as a barrier.
+        boolean isLossy = !isOverdue && peer.hasLostSince(believer, now - MAX_SILENCE_NANOS);
         return new Silence(
-                since, work, isMissing || longestDelay > enough, undelivered.isPresent());
+                since,
+                work,
+                isMissing || isLossy || longestDelay > enough,
+                undelivered.isPresent());
     }
 
     HeartbeatGaps gaps() {

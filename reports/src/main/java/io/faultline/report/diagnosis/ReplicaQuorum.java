@@ -3,6 +3,8 @@ package io.faultline.report.diagnosis;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.entity.EntityActivity;
+import io.faultline.model.history.AttemptSeries;
 import io.faultline.report.text.NameRanges;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.Interval;
@@ -42,7 +44,7 @@ public final class ReplicaQuorum {
     ///
     /// @param entry the last trace index at that time
     /// @param down those that were not up
-    /// @param stalled those that were up, but under a fault during which no write succeeded
+    /// @param stalled those that were up, but did not answer under a fault that stopped all writes
     /// @param connected the most that one of the others could reach, including itself
     public record Minority(
             List<String> replicas,
@@ -189,12 +191,12 @@ public final class ReplicaQuorum {
     }
 
     /// The replicas that are up while a fault, such as a slow disk, acts on them. A fault of a
-    /// single call impairs none.
+    /// single call impairs none, and one of the network counts only by the links that it cuts.
     private List<String> impairedAt(List<String> group, long time) {
         var hit = new HashSet<String>(); // looked up, never iterated
         for (var fault : run.timeline().faults()) {
             if (fault.isActive(time) && fault.effects().isEmpty() && !fault.isCallFault()) {
-                hit.addAll(fault.target().hosts());
+                hit.addAll(fault.hosts());
             }
         }
         return hit.isEmpty()
@@ -284,10 +286,26 @@ public final class ReplicaQuorum {
     private List<String> stalledAt(List<String> group, long time, List<Interval> stalls) {
         for (var stall : stalls) {
             if (stall.contains(time)) {
-                return impairedAt(group, time);
+                return impairedAt(group, time).stream()
+                        .filter(it -> !stillAnswers(it, stall))
+                        .toList();
             }
         }
         return List.of();
+    }
+
+    /// Whether a replica answered an attempt in time during a stall, or kept sending messages.
+    private boolean stillAnswers(String host, Interval stall) {
+        // What was under way when the fault began says nothing about its effect.
+        var late = new Interval(stall.from() + stall.length() / 2, stall.to());
+        return EntityActivity.in(run.trace()).calls().getOrDefault(host, Map.of()).values().stream()
+                        .anyMatch(it -> it.between(late.from(), late.to()) > 0)
+                || run.attempts(it -> it.series().callee().equals(host)).stream()
+                        .anyMatch(it ->
+                                it.outcome() == AttemptSeries.Outcome.ANSWERED
+                                        && !it.isError()
+                                        && late.contains(it.endedAt())
+                                        && it.latencyNanos() <= run.sloNanos());
     }
 
     private Optional<Finding> quorumLossFinding(
