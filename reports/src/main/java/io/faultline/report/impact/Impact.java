@@ -9,9 +9,10 @@ import java.util.Optional;
 ///
 /// @param shards how many shards the system has
 /// @param slo the longest outage that the scenario accepts
-/// @param availability the fraction of the run in which a shard was available, averaged over shards
+/// @param availability the fraction of the stated phases in which a shard was available, averaged
+///   over shards
 /// @param longestOutage the longest uninterrupted outage of one shard, whichever faults caused it
-/// @param requests how many requests ended; 0 without clients
+/// @param requests how many requests ended in those phases; 0 without clients
 /// @param failedRequests how many of them failed
 /// @param leaderless the longest time without a leader; empty if members elect none
 /// @param lost the data that was lost

@@ -5,6 +5,7 @@ import io.faultline.model.UnansweredRequests;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.report.course.Course;
+import io.faultline.report.metric.StatedTime;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ public final class ImpactReader {
         this.endNanos = endNanos.nanos();
         attribution = new Attribution(course, aftermath);
         unanswered = UnansweredRequests.in(course.trace());
-        outages = new Outages(slo);
+        outages = new Outages(slo, StatedTime.in(course.trace()));
         states = new ShardStates(course, attribution, outages);
         requests = new RequestImpactTracker(course, states, attribution, outages, slo);
         detections = new Detections(course, states, attribution);

@@ -4,6 +4,7 @@ import static io.faultline.report.impact.Injection.NOT_YET;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.report.metric.StatedTime;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,12 +16,14 @@ import java.util.List;
 final class Outages {
 
     private final long sloNanos;
+    private final StatedTime stated;
     private final List<LongOutage> longOutages = new ArrayList<>();
     private long lastOutageStart = NOT_YET;
     private long longest;
     private double unavailableShardNanos;
 
-    Outages(Duration sloNanos) {
+    Outages(Duration sloNanos, StatedTime stated) {
+        this.stated = stated;
         this.sloNanos = sloNanos.toNanos();
     }
 
@@ -76,7 +79,7 @@ final class Outages {
         over.chargeFaults(shard.id);
         long length = over.to - over.from;
         longest = Math.max(longest, length);
-        unavailableShardNanos += length;
+        unavailableShardNanos += stated.overlap(over.from, over.to);
         if (length > sloNanos && !over.isRecoveryPause) {
             longOutages.add(
                     new LongOutage(
@@ -97,9 +100,11 @@ final class Outages {
         return Duration.ofNanos(longest);
     }
 
-    /// The fraction of the run in which a shard was available, averaged over all shards.
+    /// The fraction of the stated phases in which a shard was available, averaged over all shards.
     double availability(int shards, long end) {
-        return end == 0 ? 1 : 1 - unavailableShardNanos / ((double) shards * end);
+        return end == 0
+                ? 1
+                : 1 - unavailableShardNanos / ((double) shards * stated.overlap(0, end));
     }
 
     /// In order of time, then of shards.

@@ -2,6 +2,7 @@ package io.faultline.report.impact;
 
 import static io.faultline.report.impact.Injection.NOT_YET;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.UnansweredRequests;
 import io.faultline.model.cluster.PartitionId;
@@ -17,6 +18,7 @@ import io.faultline.model.observation.RequestObserved;
 import io.faultline.model.observation.RequestObserved.RequestAnswered;
 import io.faultline.model.observation.RequestObserved.RequestFailed;
 import io.faultline.report.course.Course;
+import io.faultline.report.metric.StatedTime;
 
 import java.time.Duration;
 
@@ -40,6 +42,7 @@ final class RequestImpactTracker {
     private record Unserved(Trace.Entry at, long asked, long until, int failures) {}
 
     private final Trace trace;
+    private final StatedTime stated;
     private final ShardStates states;
     private final Attribution attribution;
     private final Outages outages;
@@ -55,6 +58,7 @@ final class RequestImpactTracker {
             Outages outages,
             Duration sloNanos) {
         trace = course.trace();
+        stated = StatedTime.in(trace);
         this.states = states;
         this.attribution = attribution;
         this.outages = outages;
@@ -104,7 +108,7 @@ final class RequestImpactTracker {
     }
 
     private void onKeyServed(Trace.Entry at, boolean refutes) {
-        totalRequests++;
+        count(at.time());
         long now = at.time().nanos();
         if (refutes && outages.lastOutageStart() >= lastKeyServedAt) {
             states.allShards().stream()
@@ -115,10 +119,7 @@ final class RequestImpactTracker {
     }
 
     private void onKeyFailed(Trace.Entry at) {
-        totalRequests++;
-        failed++;
-        var fault = attribution.latestFault(at.time().nanos());
-        fault.failedRequests++;
+        attribution.latestFault(at.time().nanos()).failedRequests += countFailure(at.time());
         boolean isCounted = false;
         for (var shard : states.allShards()) {
             if (shard.isUnavailable) {
@@ -130,7 +131,7 @@ final class RequestImpactTracker {
     }
 
     private void onResponse(Trace.Entry at, PartitionId id, Duration latency) {
-        totalRequests++;
+        count(at.time());
         var shard = states.findShard(id).orElse(null);
         if (shard == null) {
             return;
@@ -154,12 +155,12 @@ final class RequestImpactTracker {
     }
 
     private void failed(Trace.Entry at, PartitionId id, Duration after) {
-        totalRequests++;
-        failed++;
+        int counted = countFailure(at.time());
         long asked = at.time().nanos() - after.toNanos();
         states.findShard(id)
                 .ifPresent(shard ->
-                        recordUnserved(shard, new Unserved(at, asked, asked, 1)).failedRequests++);
+                        recordUnserved(shard, new Unserved(at, asked, asked, 1)).failedRequests +=
+                                counted);
     }
 
     /// Ends the run. A shard whose requests are overdue, with no timely answer since, has an outage
@@ -179,13 +180,12 @@ final class RequestImpactTracker {
         for (var request : unanswered.failed()) {
             var shard = states.findShard(request.partition()).orElseThrow();
             var outage = shard.latestOutage;
-            totalRequests++;
-            failed++;
+            int counted = countFailure(request.since());
             if (outage != null && (shard.isUnavailable || outage.servingConfirmedAt == NOT_YET)) {
                 outage.failedRequests++;
-                outage.fault().failedRequests++;
+                outage.fault().failedRequests += counted;
             } else {
-                states.responsibleFault(shard, request.since().nanos()).failedRequests++;
+                states.responsibleFault(shard, request.since().nanos()).failedRequests += counted;
             }
         }
     }
@@ -246,6 +246,19 @@ final class RequestImpactTracker {
             outage.failedRequests += shard.failureStreakLength;
             shard.failureStreak = 0;
         }
+    }
+
+    /// @return 1 if a request counts, because the run had not outlasted its phases; else 0
+    private int count(SimTime time) {
+        int counted = stated.contains(time) ? 1 : 0;
+        totalRequests += counted;
+        return counted;
+    }
+
+    private int countFailure(SimTime time) {
+        int counted = count(time);
+        failed += counted;
+        return counted;
     }
 
     long totalRequests() {

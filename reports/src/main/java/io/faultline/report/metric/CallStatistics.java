@@ -40,7 +40,7 @@ final class CallStatistics {
     /// A call belongs to the phase of its invocation, so one that hangs cannot leave that phase.
     List<ResponseWait> callsInvokedInPhase(Sieve sieve) {
         var selected = selectedCalls(sieve);
-        if (sieve.value(Tag.DURING).isEmpty()) {
+        if (sieve.isWhole()) {
             return selected;
         }
         var invoked = new ArrayList<ResponseWait>();
@@ -60,30 +60,16 @@ final class CallStatistics {
     }
 
     Tally countCalls(Sieve sieve, Ending ending) {
-        return new Tally(count(callsInvokedInPhase(sieve), ending));
-    }
-
-    private static long count(List<ResponseWait> calls, Ending ending) {
         long count = 0;
-        for (var call : calls) {
-            count += call.ending() == ending ? 1 : 0;
+        for (var call : callsInvokedInPhase(sieve)) {
+            count += call.endingBy(sieve.stated().end()) == ending ? 1 : 0;
         }
-        return count;
+        return new Tally(count);
     }
 
-    /// The calls of an extension may raise the rate, but not dilute it: otherwise the settings that
-    /// recover more slowly would seem to fail less.
     Ratio errorRate(Sieve sieve) {
-        var invoked = new ArrayList<>(callsInvokedInPhase(sieve));
-        var whole = errorRate(invoked);
-        invoked.removeIf(it -> !sieve.isPlanned(it.from()));
-        var planned = errorRate(invoked);
-        return !planned.isEmpty() && planned.share() > whole.share() ? planned : whole;
-    }
-
-    private static Ratio errorRate(List<ResponseWait> calls) {
-        long failed = count(calls, Ending.FAILED);
-        return new Ratio(failed, failed + count(calls, Ending.ANSWERED));
+        long failed = countCalls(sieve, Ending.FAILED).count();
+        return new Ratio(failed, failed + countCalls(sieve, Ending.ANSWERED).count());
     }
 
     /// The periods in which any call is waiting, divided at each response.

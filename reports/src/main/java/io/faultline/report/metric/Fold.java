@@ -2,7 +2,6 @@ package io.faultline.report.metric;
 
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Trace;
-import io.faultline.report.course.Course;
 
 import java.util.Set;
 import java.util.function.Consumer;
@@ -47,8 +46,16 @@ public final class Fold<M extends Measurement> {
     /// Has it see a run, as far as that is read.
     ///
     /// @return what was found so far
-    Supplier<M> in(Course course) {
-        kinds.forEach(kind -> course.on(kind).then((entry, _) -> see.accept(entry)));
+    Supplier<M> in(Sieve sieve) {
+        for (var kind : kinds) {
+            sieve.course()
+                    .on(kind)
+                    .then((entry, _) -> {
+                        if (sieve.stated().contains(entry.time())) {
+                            see.accept(entry);
+                        }
+                    });
+        }
         return found::get;
     }
 

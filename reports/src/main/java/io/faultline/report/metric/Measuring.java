@@ -26,7 +26,6 @@ public final class Measuring {
     // By the name of the controller; nothing stands for the one in charge.
     private final SequencedMap<Optional<String>, Course> courses = new LinkedHashMap<>();
     private final CallStatistics calls = new CallStatistics();
-    private Sieve whole;
 
     /// The beliefs of entities as those about shards; null unless they state any.
     private Course ofBeliefs;
@@ -51,17 +50,20 @@ public final class Measuring {
 
     /// Has a metric measured, unless it is already.
     public void add(Metric metric) {
-        if (whole == null) {
-            whole = Sieve.all(course(new Part(metric, Map.of())));
-        }
-        found.computeIfAbsent(metric.key(), _ -> metric.measure(whole));
+        add(new Part(metric, Map.of()), null);
     }
 
     /// Has a part of a metric measured, unless it is already.
     ///
-    /// @param frame is not asked if it is the whole
+    /// @param frame may be null if it is the whole
     public void add(Part part, Frame frame) {
-        found.computeIfAbsent(part.name(), _ -> part.measure(course(part), frame, calls));
+        found.computeIfAbsent(part.name(), _ -> part.metric().measure(sieve(part, frame)));
+    }
+
+    /// A latency covers the whole run, because the longest ones end only when it has gone on.
+    private Sieve sieve(Part part, Frame frame) {
+        var covered = part.metric().isLatency() ? StatedTime.WHOLE_RUN : StatedTime.in(trace);
+        return Sieve.of(part.tags(), course(part), frame, covered, calls);
     }
 
     /// Adds the metrics of client calls, with a latency for each operation and phase that has
@@ -117,9 +119,7 @@ public final class Measuring {
     /// Adds the latencies of a finished run of entities, for each method, role and name.
     public void addEntities(List<EntityMetrics> metrics, Frame frame) {
         for (var metric : metrics) {
-            var parts =
-                    metric.measureEach(
-                            Sieve.of(Map.of(), course(new Part(metric, Map.of())), frame, calls));
+            var parts = metric.measureEach(sieve(new Part(metric, Map.of()), frame));
             found.put(metric.key(), () -> Samples.merge(List.copyOf(parts.values())));
             parts.forEach((value, samples) -> found.put(metric.part(value).name(), () -> samples));
         }
@@ -132,7 +132,7 @@ public final class Measuring {
     }
 
     private List<ResponseWait> callsOf(Part part, Frame frame) {
-        return calls.callsInvokedInPhase(Sieve.of(part.tags(), course(part), frame, calls));
+        return calls.callsInvokedInPhase(sieve(part, frame));
     }
 
     private Course course(Part part) {

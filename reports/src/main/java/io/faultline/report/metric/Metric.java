@@ -71,7 +71,10 @@ public sealed interface Metric permits Metrics, ProgramMetrics, EntityMetrics, O
 
     /// Measures a run.
     default Measurement of(Trace trace) {
-        return Sieve.all(trace).over(this::measure);
+        var sieve = Sieve.all(trace);
+        var found = measure(sieve);
+        sieve.course().read();
+        return found.get();
     }
 
     /// All metrics, in the order in which reports list them.

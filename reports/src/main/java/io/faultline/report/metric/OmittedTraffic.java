@@ -26,6 +26,8 @@ public final class OmittedTraffic {
     /// Null until the first is omitted.
     private SimTime since;
 
+    private long deliveries;
+
     /// Buffers samples, because a histogram costs more than all those of a short run.
     private static final class Durations {
         private static final int MAX_BUFFERED = 1 << 16;
@@ -59,14 +61,16 @@ public final class OmittedTraffic {
     private OmittedTraffic() {}
 
     /// Takes each message or timer that the trace of a simulation omits, with its entity.
-    public static BiConsumer<Hashed, String> recorder(Simulation simulation) {
+    ///
+    /// @param statedEnd later deliveries are not counted
+    public static BiConsumer<Hashed, String> recorder(Simulation simulation, SimTime statedEnd) {
         var omitted = new OmittedTraffic();
         return (what, entity) -> {
             if (omitted.since == null) {
                 omitted.since = simulation.now();
                 new Annotation<>(simulation.trace().get(0), omitted).attachTo(simulation.trace());
             }
-            omitted.add(what, entity);
+            omitted.add(what, entity, !simulation.now().isAfter(statedEnd));
         };
     }
 
@@ -85,9 +89,10 @@ public final class OmittedTraffic {
         return found.isEmpty() ? Optional.empty() : Optional.of(found.getFirst().value());
     }
 
-    private void add(Hashed what, String entity) {
+    private void add(Hashed what, String entity, boolean isCounted) {
         if (what instanceof Received it && !it.from().equals(entity)) {
             delays.add(it.delay().toNanos());
+            deliveries += isCounted ? 1 : 0;
         }
         if (what instanceof MessageReceived it && !it.blocking()) {
             latenciesOf(it.arguments().messageType().orElse(it.method())).add(it.delay().toNanos());
@@ -107,7 +112,7 @@ public final class OmittedTraffic {
     }
 
     long deliveries() {
-        return delays.earlier.count() + delays.size;
+        return deliveries;
     }
 
     /// Adds the samples of `message.delay`.

@@ -31,11 +31,11 @@ public sealed interface OwnMetric<M extends Measurement> extends Metric
     /// Starts measuring a run incrementally. By default, [#of] is called again each time the value
     /// is read. A metric with tags must override this and skip whatever the filter rejects.
     default Fold<M> begin(Sieve sieve) {
-        return Fold.anew(() -> of(sieve.trace()));
+        return Fold.anew(() -> of(sieve.stated().truncate(sieve.trace())));
     }
 
     @Override
     default Supplier<M> measure(Sieve sieve) {
-        return begin(sieve).in(sieve.course());
+        return begin(sieve).in(sieve);
     }
 }

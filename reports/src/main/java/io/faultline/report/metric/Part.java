@@ -3,7 +3,6 @@ package io.faultline.report.metric;
 import io.faultline.kernel.Trace;
 import io.faultline.model.RegexLiteral;
 import io.faultline.report.course.Authority;
-import io.faultline.report.course.Course;
 
 import java.util.Collections;
 import java.util.EnumMap;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -136,19 +134,12 @@ public record Part(Metric metric, Map<Tag, String> tags) {
         return by == null ? Authority.inCharge() : Authority.named(by);
     }
 
-    /// Begins to measure it.
-    ///
-    /// @param course of a run as the [#authority] sees it
-    Supplier<? extends Measurement> measure(Course course, Frame frame, CallStatistics calls) {
-        return metric.measure(Sieve.of(tags, course, frame, calls));
-    }
-
     /// Measures it.
     public Measurement of(Trace trace, Frame frame) {
-        var course = Course.as(authority(), trace);
-        var found = measure(course, frame, new CallStatistics());
-        course.read();
-        return found.get();
+        var measuring = new Measuring(trace);
+        measuring.add(this, frame);
+        measuring.read();
+        return measuring.found(this);
     }
 
     /// The name in files, such as `recovery.latency{phase:rebalancing}`.

@@ -34,8 +34,8 @@ public enum ProgramMetrics implements Metric {
             ofLatency(Tag.OF_CALL, sieve -> () -> sieve.calls().responseGaps(sieve))),
     ERROR_RATE(
             "fraction of calls that were refused, had no answer, or had been pending for 10 s or"
-                + " more when their client or the run ended; in a model, the fraction of requests"
-                + " that `requests.failed` counts",
+                + " more when their client or the stated phases ended; in a model, the fraction of"
+                + " requests that `requests.failed` counts",
             fraction(Tag.OF_CALL, ProgramMetrics::errorRate)),
     ATTEMPT_LATENCY(
             "time from a request that a program or client writes to a TCP connection until the"

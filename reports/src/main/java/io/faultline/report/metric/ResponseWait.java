@@ -16,7 +16,9 @@ import java.util.Map;
 /// look fast. So a failed call lasts until a retry would have returned.
 ///
 /// @param until the response to the call or to its retry; without one, when the client gave up
-record ResponseWait(String client, String operation, SimTime from, SimTime until, Ending ending) {
+/// @param endedAt when the call itself ended, in nanoseconds
+record ResponseWait(
+        String client, String operation, SimTime from, SimTime until, long endedAt, Ending ending) {
 
     /// How a call ended.
     enum Ending {
@@ -24,6 +26,16 @@ record ResponseWait(String client, String operation, SimTime from, SimTime until
         FAILED,
         /// The client or the run ended first.
         CUT_OFF
+    }
+
+    /// How the call would have ended if the run had ended at a time.
+    Ending endingBy(long end) {
+        if (endedAt <= end) {
+            return ending;
+        }
+        return end - from.nanos() < TimedCall.HANG_THRESHOLD.toNanos()
+                ? Ending.CUT_OFF
+                : Ending.FAILED;
     }
 
     /// The waits for the calls of a run, in order of invocation.
@@ -106,7 +118,8 @@ record ResponseWait(String client, String operation, SimTime from, SimTime until
                     ending = Ending.CUT_OFF;
                 }
             }
-            return new ResponseWait(call.client(), own.operation, from, until, ending);
+            return new ResponseWait(
+                    call.client(), own.operation, from, until, call.toNanos(), ending);
         }
 
         /// A client that exits with an error during a call has given up on it.

@@ -16,8 +16,6 @@ import io.faultline.report.course.PlacementTracker;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /// Tells what belongs to a [Part] in a run from what does not. It has to be asked in the order of
 /// the trace.
@@ -29,8 +27,10 @@ public final class Sieve {
     private final Map<Tag, String> tags;
     private final SimTime from;
     private final SimTime to;
+    private final StatedTime stated;
     private final Frame frame; // null if everything belongs to it
     private final CallStatistics calls;
+    private final boolean isWhole;
     private final PlacementTracker whereabouts;
 
     private Sieve(
@@ -38,14 +38,17 @@ public final class Sieve {
             Map<Tag, String> tags,
             SimTime from,
             SimTime to,
+            StatedTime stated,
             Frame frame,
             CallStatistics calls) {
         this.course = course;
         this.tags = tags;
         this.from = from;
         this.to = to;
+        this.stated = stated;
         this.frame = frame;
         this.calls = calls;
+        isWhole = tags.isEmpty() && stated.equals(StatedTime.WHOLE_RUN);
         whereabouts =
                 Collections.disjoint(tags.keySet(), Tag.OF_WHEREABOUTS)
                         ? null
@@ -61,10 +64,22 @@ public final class Sieve {
 
     /// Everything belongs to it.
     public static Sieve all(Course course) {
-        return new Sieve(course, Map.of(), SimTime.ZERO, NEVER, null, new CallStatistics());
+        return new Sieve(
+                course,
+                Map.of(),
+                SimTime.ZERO,
+                NEVER,
+                StatedTime.WHOLE_RUN,
+                null,
+                new CallStatistics());
     }
 
-    static Sieve of(Map<Tag, String> tags, Course course, Frame frame, CallStatistics calls) {
+    static Sieve of(
+            Map<Tag, String> tags,
+            Course course,
+            Frame frame,
+            StatedTime stated,
+            CallStatistics calls) {
         var from = SimTime.ZERO;
         var to = NEVER;
         if (tags.containsKey(Tag.DURING)) {
@@ -79,24 +94,17 @@ public final class Sieve {
             to = edges[index + 1].isBefore(phases.end()) ? edges[index + 1] : to;
             to = from.equals(phases.end()) ? from : to;
         }
-        return new Sieve(course, tags, from, to, frame, calls);
+        return new Sieve(course, tags, from, to, stated, frame, calls);
     }
 
     /// Whether everything belongs to it.
     boolean isWhole() {
-        return tags.isEmpty();
+        return isWhole;
     }
 
     /// The run that it tells the parts of, which is read when all have asked for it.
     Course course() {
         return course;
-    }
-
-    /// Measures a run that is over.
-    <M> M over(Function<Sieve, Supplier<? extends M>> measure) {
-        var found = measure.apply(this);
-        course.read();
-        return found.get();
     }
 
     /// The trace of the run, as far as it has gone, with the beliefs and decisions of one
@@ -116,9 +124,9 @@ public final class Sieve {
         return frame == null ? now() : frame.end().orElseGet(this::now);
     }
 
-    /// Whether a time lies before any extension of the run.
-    boolean isPlanned(SimTime time) {
-        return frame == null || frame.extendedAt().map(time::isBefore).orElse(true);
+    /// The time that it covers, whatever phase is asked for.
+    StatedTime stated() {
+        return stated;
     }
 
     boolean isOver() {
@@ -140,7 +148,7 @@ public final class Sieve {
 
     /// Whether something that was found at a time belongs to it, as far as time goes.
     public boolean takes(SimTime time) {
-        return !time.isBefore(from) && time.isBefore(to);
+        return !time.isBefore(from) && time.isBefore(to) && stated.contains(time);
     }
 
     /// Whether something that was found at an entry belongs to it, as far as time goes.
@@ -151,7 +159,7 @@ public final class Sieve {
     /// Whether something that was found at an entry and concerns a partition belongs to it, as far
     /// as time, place and faults go.
     public boolean takes(Trace.Entry entry, PartitionId partition) {
-        return tags.isEmpty() || takes(entry) && takes(partition);
+        return isWhole || takes(entry) && takes(partition);
     }
 
     /// Whether a partition belongs to it now, as far as place and faults go.
@@ -166,7 +174,7 @@ public final class Sieve {
     /// Whether something that was found at an entry and concerns a message belongs to it, as far as
     /// time and the message go.
     public boolean takes(Trace.Entry entry, MessageKind message, NodeId sender, NodeId receiver) {
-        return tags.isEmpty()
+        return isWhole
                 || takes(entry)
                         && is(Tag.MESSAGE, message)
                         && is(Tag.FROM, sender)
@@ -230,6 +238,6 @@ public final class Sieve {
 
     /// How much of a span of time belongs to it, in nanoseconds.
     public long overlap(long since, long until) {
-        return Math.max(0, Math.min(until, to.nanos()) - Math.max(since, from.nanos()));
+        return stated.overlap(Math.max(since, from.nanos()), Math.min(until, to.nanos()));
     }
 }

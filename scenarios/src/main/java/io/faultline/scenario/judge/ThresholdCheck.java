@@ -8,10 +8,8 @@ import io.faultline.report.metric.Part;
 import io.faultline.report.metric.ProgramMetrics;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.metric.Tag;
-import io.faultline.report.metric.Tally;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
-import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Threshold;
 import io.faultline.scenario.Judge;
@@ -108,20 +106,5 @@ public final class ThresholdCheck implements Check {
             }
         }
         return allowed.isEmpty() ? 0 : Collections.min(allowed);
-    }
-
-    /// Whether a result is that of a threshold on a number of events.
-    static boolean boundsCount(Judgement result, FinishedRun run) {
-        return result.is(CheckKind.THRESHOLD)
-                && run.scenario().thresholds().entrySet().stream()
-                        .anyMatch(threshold -> {
-                            var part = Judge.part(threshold.getKey());
-                            return run.measurements().get(part.name()) instanceof Tally
-                                    && threshold.getValue().stream()
-                                            .anyMatch(it ->
-                                                    Threshold.parse(part, it.threshold())
-                                                            .toString()
-                                                            .equals(result.check().key()));
-                        });
     }
 }
