@@ -6,6 +6,7 @@ import io.faultline.report.baseline.Baseline;
 import io.faultline.report.impact.ImpactTable;
 import io.faultline.report.invariant.history.ClientCall.Status;
 import io.faultline.report.invariant.history.TimedCall;
+import io.faultline.report.metric.StatedTime;
 import io.faultline.report.text.Quantity;
 
 import java.time.Duration;
@@ -50,12 +51,35 @@ final class ClientImpact {
         }
     }
 
+    /// How the calls of the stated phases had fared by the end of these.
+    private record Availability(int succeeded, int calls, int waiting) {
+        String inShort() {
+            return "availability " + Quantity.share((double) succeeded / calls);
+        }
+
+        String describe() {
+            return calls == 0
+                    ? "no call ended after the first fault"
+                    : "%s (%s of %s since the first fault%s)"
+                            .formatted(
+                                    inShort(),
+                                    Quantity.count(succeeded),
+                                    Quantity.count(calls, "call"),
+                                    waiting == 0
+                                            ? ""
+                                            : ", " + Quantity.count(waiting) + " still waiting");
+        }
+    }
+
     private final List<InjectedFault> faults;
     private final List<TimedCall> calls;
+    private final StatedTime stated;
+    private final Availability availability;
     private final List<Outage> outages = new ArrayList<>();
 
     private ClientImpact(ProgramRun run, List<InjectedFault> faults) {
         this.faults = faults;
+        stated = StatedTime.in(run.trace());
         // Calls before the first fault may only be waiting for the service to start, and a lock or
         // a queue may block.
         calls =
@@ -81,6 +105,26 @@ final class ClientImpact {
                 .values()
                 .forEach(series -> addOutages(series, slow));
         run.lastingOutages().forEach(this::addLastingOutage);
+        availability = countCalls(slow);
+    }
+
+    /// Only a call that is unusually slow counts as waiting; any other is merely in flight.
+    private Availability countCalls(long slow) {
+        int succeeded = 0;
+        int failed = 0;
+        int waiting = 0;
+        for (var call : calls.stream().filter(it -> stated.contains(startOf(it))).toList()) {
+            boolean isOver = call.toNanos() <= stated.end();
+            if (isOver && call.call().status() == Status.OK) {
+                succeeded++;
+            } else if (isOver && hasFailed(call)) {
+                failed++;
+            } else if (!mayBlock(call)
+                    && Math.min(call.toNanos(), stated.end()) - call.fromNanos() >= slow) {
+                waiting++;
+            }
+        }
+        return new Availability(succeeded, succeeded + failed + waiting, waiting);
     }
 
     /// The successes during a lasting outage do not end it, so it replaces the outages between
@@ -217,36 +261,14 @@ final class ClientImpact {
         return outages.stream().allMatch(Outage::hasRecovered);
     }
 
-    private long successCount() {
-        return calls.stream().filter(it -> it.call().status() == Status.OK).count();
-    }
-
-    private long failureCount() {
-        return calls.stream().filter(ClientImpact::hasFailed).count();
-    }
-
-    /// The availability, as in the table; empty if no call failed.
+    /// The availability, as in the table; empty if every call succeeded.
     Optional<String> cost() {
-        long succeeded = successCount();
-        long failed = failureCount();
-        return failed == 0
-                ? Optional.empty()
-                : Optional.of(
-                        "availability "
-                                + Quantity.share((double) succeeded / (succeeded + failed)));
+        return Optional.of(availability)
+                .filter(it -> it.succeeded < it.calls)
+                .map(Availability::inShort);
     }
 
     ImpactTable buildTable() {
-        long succeeded = successCount();
-        long ended = succeeded + failureCount();
-        var availability =
-                ended == 0
-                        ? "no call ended after the first fault"
-                        : "availability %s (%s of %s since the first fault)"
-                                .formatted(
-                                        Quantity.share((double) succeeded / ended),
-                                        Quantity.count(succeeded),
-                                        Quantity.count(ended, "call"));
         var longest =
                 outages.stream()
                         .max(Comparator.comparing(it -> it.to.since(it.from)))
@@ -260,7 +282,7 @@ final class ClientImpact {
                                                         + Timestamps.formatInstant(it.from)
                                                         + " while no fault was active"))
                         .orElse("no outage");
-        return new ImpactTable(buildRows(), List.of(availability + "; " + longest));
+        return new ImpactTable(buildRows(), List.of(availability.describe() + "; " + longest));
     }
 
     private boolean isBlamedFor(InjectedFault fault, Outage outage) {
@@ -305,7 +327,7 @@ final class ClientImpact {
                 .toList();
     }
 
-    private static ImpactTable.Row buildRow(List<InjectedFault> suspects, List<Outage> own) {
+    private ImpactTable.Row buildRow(List<InjectedFault> suspects, List<Outage> own) {
         var back =
                 own.stream().anyMatch(it -> !it.hasRecovered)
                         ? "not seen"
@@ -326,7 +348,11 @@ final class ClientImpact {
                         ? String.join(" + ", names)
                         : names.getFirst() + " + " + Quantity.count(names.size() - 1, "more fault"),
                 back,
-                Quantity.count(own.stream().mapToLong(it -> it.failureTimes.size()).sum()),
+                Quantity.count(
+                        own.stream()
+                                .flatMap(it -> it.failureTimes.stream())
+                                .filter(stated::contains)
+                                .count()),
                 suspects.size() > 1 ? List.of(ImpactTable.SHARED_ROW) : List.of());
     }
 

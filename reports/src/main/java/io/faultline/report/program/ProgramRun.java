@@ -94,7 +94,7 @@ public final class ProgramRun {
         return ClientImpact.of(this).filter(ClientImpact::haveAllOutagesEnded).isPresent();
     }
 
-    /// What the faults cost the clients, in a few words; empty if no call failed.
+    /// What the faults cost the clients, in a few words; empty if every call succeeded.
     public Optional<String> cost() {
         return ClientImpact.of(this).flatMap(ClientImpact::cost);
     }
