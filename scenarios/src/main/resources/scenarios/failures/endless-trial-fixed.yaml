@@ -18,3 +18,4 @@ faults:
 observe: { messages: false }
 expect:
   never: [metastable]
+  recovered: { except: [{ symptom: failed-calls }] } # the network always loses a few requests

@@ -20,3 +20,4 @@ faults:
 observe: { messages: false }
 expect:
   never: [metastable]
+  recovered: { except: [{ symptom: failed-calls }] } # the network always loses a few requests

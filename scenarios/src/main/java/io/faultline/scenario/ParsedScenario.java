@@ -74,6 +74,7 @@ public record ParsedScenario(
                 .ifPresent(it ->
                         new MethodNameCheck(it.load(places::nearestPosition), places)
                                 .check(scenario));
+        new RecoveredNameCheck(scenario, places, new Problems()).check();
         var built =
                 scenario.withPrograms(
                         it -> new BuildStage(it, places, folder).build(it, scenario, progress));

@@ -3,6 +3,10 @@ package io.faultline.scenario;
 import io.faultline.model.Rate;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
+import io.faultline.model.observation.CheckpointObserved.CheckpointWritten;
+import io.faultline.model.observation.ElectionObserved.EntryCommitted;
+import io.faultline.model.observation.MigrationObserved.MigrationCommitted;
+import io.faultline.model.observation.Observed.RoundCompleted;
 
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +22,17 @@ public record Recovered(
                 Optional<Duration> inTime,
         @Setting("how often work must be done in the final period") List<WorkRate> work,
         @Setting("the symptoms that may remain") List<Excuse> except) {
+
+    /// The work of a program that logs lines with the level of a warning or an error.
+    public static final String WARNINGS = "warnings";
+
+    /// The events that count as the work of a model.
+    public static final List<Class<?>> EVENTS_OF_MODELS =
+            List.of(
+                    EntryCommitted.class,
+                    RoundCompleted.class,
+                    MigrationCommitted.class,
+                    CheckpointWritten.class);
 
     /// That of a scenario that states nothing.
     static final Recovered UNSTATED =

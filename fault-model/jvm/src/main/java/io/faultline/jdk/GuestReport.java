@@ -108,11 +108,9 @@ public sealed interface GuestReport {
 
     /// The client has just read its list or its copy, outside the history.
     ///
-    /// @param beganLate whether it began to list only when its load had ended
     /// @param tookNanos how long ago it sent the request
     /// @param newIds those that it had not seen there before
-    record WritesListed(
-            boolean isCopy, boolean beganLate, String server, long tookNanos, List<String> newIds)
+    record WritesListed(boolean isCopy, String server, long tookNanos, List<String> newIds)
             implements OfAttempt {}
 
     /// @param call the number that the client gave the call

@@ -5,12 +5,10 @@ import java.util.List;
 /// A list that a declared client has read to see which of its writes have become visible.
 ///
 /// @param isCopy whether it is of the client's `copy`
-/// @param beganLate whether the client began to list only when its load had ended
 /// @param ids those that it has; it may leave out those that an earlier one of the server had
 public record Listing(
         String client,
         boolean isCopy,
-        boolean beganLate,
         String server,
         long sentNanos,
         long answeredNanos,

@@ -64,14 +64,9 @@ public final class RequestLog {
 
     /// Records a list that a client has just read outside the history.
     public void recordListing(
-            String client,
-            boolean isCopy,
-            boolean beganLate,
-            String server,
-            long tookNanos,
-            List<String> newIds) {
+            String client, boolean isCopy, String server, long tookNanos, List<String> newIds) {
         long now = Kronos.currentTime();
-        listings.add(new Listing(client, isCopy, beganLate, server, now - tookNanos, now, newIds));
+        listings.add(new Listing(client, isCopy, server, now - tookNanos, now, newIds));
     }
 
     /// Records that a client has found all of its acknowledged writes intact.

@@ -17,8 +17,8 @@ final class AttemptReports {
         switch (report) {
             case WriteDeferred _ -> log.recordDeferredWrite();
             case AuditPassed(var number) -> log.recordPassedAudit(client, number);
-            case WritesListed(var isCopy, var beganLate, var server, var took, var ids) ->
-                    log.recordListing(client, isCopy, beganLate, server, took, ids);
+            case WritesListed(var isCopy, var server, var took, var ids) ->
+                    log.recordListing(client, isCopy, server, took, ids);
             case AttemptSent(var call, var server) -> log.beginAttempt(client, call, server);
             case AttemptEnded(var call, var isRefused, var text) ->
                     log.endAttempt(client, call, isRefused, text);

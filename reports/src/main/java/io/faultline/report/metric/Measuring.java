@@ -110,8 +110,7 @@ public final class Measuring {
     /// Adds the time until writes are visible, if a client has watched that.
     public void addVisibility(Frame frame) {
         var all = new Part(ProgramMetrics.VISIBILITY_LATENCY, Map.of());
-        if (course(all).clientHistory().requests().listings().stream()
-                .anyMatch(it -> !it.beganLate())) {
+        if (!course(all).clientHistory().requests().listings().isEmpty()) {
             add(all, frame);
         }
     }

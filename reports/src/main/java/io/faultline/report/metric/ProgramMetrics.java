@@ -12,6 +12,7 @@ import io.faultline.model.history.Listing;
 import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.invariant.history.WriteVisibility;
+import io.faultline.report.metric.Metric.Family;
 
 import java.util.List;
 import java.util.Map;
@@ -125,7 +126,7 @@ public enum ProgramMetrics implements Metric {
                 .distinct()
                 .filter(it -> sieve.is(Tag.NODE, it))
                 .flatMap(it -> WriteVisibility.of(it, history, sieve.end().nanos()).stream())
-                .filter(it -> it.isWatched() && !it.beganLate())
+                .filter(WriteVisibility::isWatched)
                 .flatMap(it -> it.load().stream())
                 .filter(it -> sieve.takes(new SimTime(it.acknowledgedAt())))
                 .forEach(it -> samples.add(it.delayNanos()));

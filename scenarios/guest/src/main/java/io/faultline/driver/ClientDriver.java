@@ -133,12 +133,9 @@ public final class ClientDriver {
 
     private void awaitVerify() throws InterruptedException {
         boolean hasResumed = false;
-        boolean mustList = watchPolicy() == WatchPolicy.IF_DEFERRED_OR_BEHIND;
+
         for (var phase = RunPhase.current(); phase != RunPhase.VERIFY; phase = RunPhase.current()) {
-            if (mustList && phase.compareTo(RunPhase.QUIET) >= 0) {
-                mustList = false;
-                watchIfBehind();
-            }
+
             if (phase == RunPhase.EXTENDED_LOAD && !hasResumed) {
                 hasResumed = true;
                 resumeLoad();
@@ -149,16 +146,6 @@ public final class ClientDriver {
 
     private WatchPolicy watchPolicy() {
         return WatchPolicy.valueOf(settings.requiredText("watch"));
-    }
-
-    private void watchIfBehind() {
-        if (workload instanceof SetMix set && !set.isWatched()) {
-            var earlier = set.unwatchedIds();
-            var watches = set.createWatches(watchPolicy().minPause(), true);
-            for (var watch : watches) {
-                startThread("watch", () -> watch.watchIfLacking(earlier, watches));
-            }
-        }
     }
 
     private void watchDeferredWrites() {
@@ -177,7 +164,7 @@ public final class ClientDriver {
     }
 
     private static void startWatches(SetMix set, WatchPolicy policy) {
-        for (var watch : set.createWatches(policy.minPause(), false)) {
+        for (var watch : set.createWatches(policy.minPause())) {
             startThread("watch", watch::watch);
         }
     }

@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /// The set workload of the test client, which detects lost writes: adds unique ids, optionally
@@ -39,9 +37,6 @@ final class SetMix implements OperationMix {
 
     /// Empty while the writes are not watched.
     private List<VisibilityWatch> watches = List.of();
-
-    /// The writes of the load until then.
-    private final Queue<String> unwatchedIds = new ConcurrentLinkedQueue<>();
 
     /// Whether the response to a look-up contained the id during the warm-up.
     private boolean lookupEchoesId;
@@ -180,20 +175,10 @@ final class SetMix implements OperationMix {
             wasDeferred = true;
             onDeferral.run();
         }
-        if (!isWatched()) {
-            unwatchedIds.add(written.get(ID));
-        }
+
         for (var watch : watches) {
             watch.onAcknowledged(written.get(ID));
         }
-    }
-
-    boolean isWatched() {
-        return !watches.isEmpty();
-    }
-
-    List<String> unwatchedIds() {
-        return List.copyOf(unwatchedIds);
     }
 
     /// Runs an action as soon as writes are known to become visible after their acknowledgement:
@@ -208,11 +193,10 @@ final class SetMix implements OperationMix {
     }
 
     /// One for each server of the list and of its copy, which are told of all further writes.
-    ///
-    /// @param beganLate whether the load has ended
-    List<VisibilityWatch> createWatches(Duration minPause, boolean beganLate) {
-        var created = new ArrayList<>(watchesOf(listOperation, false, beganLate, minPause));
-        copyOperation.ifPresent(it -> created.addAll(watchesOf(it, true, beganLate, minPause)));
+
+    List<VisibilityWatch> createWatches(Duration minPause) {
+        var created = new ArrayList<>(watchesOf(listOperation, false, minPause));
+        copyOperation.ifPresent(it -> created.addAll(watchesOf(it, true, minPause)));
         watches = created;
         if (!warmUpWrite.isEmpty()) {
             watch(warmUpWrite);
@@ -221,11 +205,9 @@ final class SetMix implements OperationMix {
     }
 
     private List<VisibilityWatch> watchesOf(
-            ServiceOperation place, boolean isCopy, boolean beganLate, Duration minPause) {
+            ServiceOperation place, boolean isCopy, Duration minPause) {
         return place.servers().stream()
-                .map(it ->
-                        new VisibilityWatch(
-                                () -> listIds(place, it), isCopy, beganLate, it, minPause))
+                .map(it -> new VisibilityWatch(() -> listIds(place, it), isCopy, it, minPause))
                 .toList();
     }
 

@@ -4,7 +4,6 @@ import io.faultline.jdk.GuestReport;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ final class VisibilityWatch {
 
     private final Place place;
     private final boolean isCopy;
-    private final boolean beganLate;
+
     private final String server;
     private final Duration minPause;
     private final Set<String> seen = new HashSet<>();
@@ -40,11 +39,10 @@ final class VisibilityWatch {
     /// The times of the acknowledgements, in order.
     private final Map<String, Long> missing = new LinkedHashMap<>();
 
-    VisibilityWatch(
-            Place place, boolean isCopy, boolean beganLate, String server, Duration minPause) {
+    VisibilityWatch(Place place, boolean isCopy, String server, Duration minPause) {
         this.place = place;
         this.isCopy = isCopy;
-        this.beganLate = beganLate;
+
         this.server = server;
         this.minPause = minPause;
     }
@@ -60,7 +58,7 @@ final class VisibilityWatch {
         while (!RunPhase.VERIFY.hasBegun()) {
             long began = System.nanoTime();
             if (isAnyMissing()) {
-                tryList(began); // If it fails, a later list will have the writes.
+                tryList(began);
             }
             long pause =
                     Math.max(
@@ -71,45 +69,14 @@ final class VisibilityWatch {
         }
     }
 
-    /// Lists once, and goes on only if that lacks some of the earlier writes. It tries twice,
-    /// because a fault may have broken a pooled connection, and leaves a server that is down to the
-    /// final reads.
-    ///
-    /// @param all the watches that do so at the same time
-    void watchIfLacking(List<String> earlier, List<VisibilityWatch> all)
-            throws InterruptedException {
-        earlier.forEach(this::onAcknowledged);
-        boolean isListed = tryList(System.nanoTime()) || tryList(System.nanoTime());
-        var own = seenIds();
-        if (!isListed || own.containsAll(earlier)) {
-            return;
-        }
-        Thread.sleep(minPause);
-        var accountedFor = seenIds();
-        for (var other : all) {
-            // Shards have no write in common, and do not wait for those of each other.
-            if (other.isCopy == isCopy && Collections.disjoint(own, other.seenIds())) {
-                accountedFor.addAll(other.seenIds());
-            }
-        }
-        if (!accountedFor.containsAll(earlier)) {
-            watch();
-        }
-    }
-
-    private boolean tryList(long began) throws InterruptedException {
+    private void tryList(long began) throws InterruptedException {
         try {
             var listed = place.read();
             long took = Math.max(0, System.nanoTime() - began);
-            new GuestReport.WritesListed(isCopy, beganLate, server, took, newIdsIn(listed)).send();
-            return true;
+            new GuestReport.WritesListed(isCopy, server, took, newIdsIn(listed)).send();
         } catch (RequestException _) {
-            return false;
+            // A later list will have the writes.
         }
-    }
-
-    private synchronized Set<String> seenIds() {
-        return new HashSet<>(seen);
     }
 
     private synchronized boolean isAnyMissing() {

@@ -7,10 +7,6 @@ public enum WatchPolicy {
     /// A service whose writes are visible at once gets no further requests.
     IF_DEFERRED,
 
-    /// Likewise, but for one list when the load ends. Sessions stop before the final reads, which
-    /// would miss a backlog that a fault has caused and that drains meanwhile.
-    IF_DEFERRED_OR_BEHIND,
-
     /// The scenario says that writes may be late.
     ALWAYS,
 

@@ -157,6 +157,7 @@ final class EntityChecks extends ScenarioValidator {
         }
         for (var by : bindings.all(String.class)) {
             if (by.path().endsWith(".by")
+                    && !by.path().startsWith("expect.recovered.")
                     && entities.hosts().stream().noneMatch(by.value()::equals)
                     && entities.entities().containsKey(by.value())) {
                 problems.add(

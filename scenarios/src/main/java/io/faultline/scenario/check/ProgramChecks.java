@@ -104,6 +104,7 @@ final class ProgramChecks extends ScenarioValidator {
         for (var by : bindings.all(String.class)) {
             var program = programs.programs().get(by.value());
             if (by.path().endsWith(".by")
+                    && !by.path().startsWith("expect.recovered.")
                     && !by.path().startsWith("programs.")
                     && program != null
                     && program.replicas().isPresent()) {

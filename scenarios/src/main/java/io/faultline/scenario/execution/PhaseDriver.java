@@ -143,18 +143,8 @@ final class PhaseDriver {
                 !client.isOpenLoop()
                         && (never.contains(new Metastable().name())
                                 || never.contains(Judge.ANYTHING));
-        if (needsBacklog || clients.maxSettleTime(false).isPositive()) {
-            return WatchPolicy.ALWAYS;
-        }
-        // Without a trigger, sessions may outrun a worker that catches up when they stop.
-        boolean hasTrigger =
-                !scenario.faults().isEmpty()
-                        || !scenario.script().isEmpty()
-                        || scenario.system()
-                                .loadProfile(scenario.phases(), scenario.seed())
-                                .isPresent();
-        return !client.isOpenLoop() && hasTrigger && scenario.expect().checksProgress()
-                ? WatchPolicy.IF_DEFERRED_OR_BEHIND
+        return needsBacklog || clients.maxSettleTime(false).isPositive()
+                ? WatchPolicy.ALWAYS
                 : WatchPolicy.IF_DEFERRED;
     }
 

@@ -4,11 +4,8 @@ import io.faultline.model.Kind;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.Topology;
-import io.faultline.model.fault.ImpactCategory;
-import io.faultline.model.fault.MessageLoss;
 import io.faultline.model.fault.RackOutage;
 import io.faultline.model.fault.RegionOutage;
-import io.faultline.model.fault.SlowNode;
 import io.faultline.model.fault.ZoneOutage;
 import io.faultline.report.timeline.FaultPeriod;
 import io.faultline.report.timeline.RunTimeline;
@@ -20,9 +17,6 @@ import java.util.Set;
 /// The faults of a model that are still active when its run ends, and the shards that they account
 /// for.
 final class ActiveFaults {
-
-    /// A node that is slowed down by less is expected to cope.
-    private static final double CRIPPLING_SLOWDOWN = 2;
 
     /// These faults keep their nodes from starting again.
     private static final Set<String> POWER_FAILURES =
@@ -58,22 +52,11 @@ final class ActiveFaults {
     }
 
     private static boolean disablesItsTargets(FaultPeriod fault, FinishedRun run) {
-        var scenario = run.scenario();
-        var injection = fault.injection();
-        if (POWER_FAILURES.contains(fault.kind())) {
-            return true;
-        }
-        if (ImpactCategory.SLOWNESS.isCausedBy(injection)) {
-            return !(scenario.faults().get(injection.fault()).fault() instanceof SlowNode slow)
-                    || slow.factor() >= CRIPPLING_SLOWDOWN && isOnlyDisturbance(fault, run);
-        }
-        if (ImpactCategory.LOSS.isCausedBy(injection)) {
-            return scenario.faults().get(injection.fault()).fault() instanceof MessageLoss loss
-                    && loss.isTotal()
-                    && !fault.target().hosts().isEmpty();
-        }
         // A system with a failure detector is expected to replace a crashed node.
-        return !fault.effects().isEmpty() && scenario.protocol().detector().isEmpty();
+        return fault.effects().isEmpty()
+                ? !fault.target().hosts().isEmpty()
+                : POWER_FAILURES.contains(fault.kind())
+                        || run.scenario().protocol().detector().isEmpty();
     }
 
     /// Whether an active fault explains why a shard is down, failed or not answering.
@@ -93,16 +76,6 @@ final class ActiveFaults {
 
     boolean areNone() {
         return !hasAny;
-    }
-
-    /// A slow node may have coped but for a later fault, inherited load or a load peak.
-    private static boolean isOnlyDisturbance(FaultPeriod fault, FinishedRun run) {
-        return run.scenario().workload().map(it -> it.schedule().isEmpty()).orElse(true)
-                && run.system().harmfulFaults(run).stream()
-                        .noneMatch(it ->
-                                it.to() > fault.from()
-                                        && (it.to() != RunTimeline.NEVER
-                                                || !it.effects().isEmpty()));
     }
 
     /// Whether one of them keeps the controller from the shards, or may do so.

@@ -6,6 +6,8 @@ import io.faultline.scenario.Expectations;
 import io.faultline.scenario.Recovered;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /// By when a system must have recovered, and which part of a run shows that. Times are nanoseconds.
 ///
@@ -34,12 +36,17 @@ record Deadline(Recovered stated, long calmSince, long dueAt) {
                 dueAt + run.system().configuredDelays().toNanos());
     }
 
+    /// A call that may take long may also end long after the faults.
     static Duration allowed(Expectations expect) {
-        return expect.statedProgress().orElse(DEFAULT);
+        return Collections.max(
+                List.of(
+                        expect.statedProgress().orElse(DEFAULT),
+                        expect.whenRecovered().inTime().orElse(Duration.ZERO)));
     }
 
     static Duration longestPeriod(Recovered stated) {
-        return stated.period().orElse(PATIENCE);
+        return stated.period()
+                .orElse(Collections.max(List.of(PATIENCE, stated.inTime().orElse(PATIENCE))));
     }
 
     /// The final period of something that lasts until a time.

@@ -5,11 +5,13 @@ import io.faultline.report.goal.Aftermath;
 import io.faultline.report.goal.Goal;
 import io.faultline.report.goal.OwnGoal;
 import io.faultline.report.goal.ProgramsUp;
+import io.faultline.report.timeline.ExpectedHosts;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Eventually;
+import io.faultline.scenario.Symptom;
 import io.faultline.scenario.format.Own;
 
 import java.util.ArrayList;
@@ -55,17 +57,30 @@ final class GoalCheck implements Check {
     private static Judgement programsReturn(FinishedRun run) {
         var check = CheckKind.EVENTUALLY.idWithKey(new ProgramsUp().name());
         var hosts = run.history().programs().orElseThrow();
-        return new PendingHosts(run.recoveryCheck())
-                .down().stream()
-                        .filter(it -> !hosts.isClient(it.host()))
-                        .map(it -> run.recoveryCheck().judge(check, it))
-                        .min(Comparator.comparing(it -> it.answer() != Answer.VIOLATED))
-                        .orElseGet(() ->
-                                Judgement.held(
-                                        check,
-                                        Concern.LIVENESS,
-                                        "no program stayed down",
-                                        run.history().watchedSince(SimTime.ZERO)));
+        var down = new PendingHosts(run.recoveryCheck()).down();
+        var period = run.recoveryCheck().period;
+        // The goal also asks for every port that a running program had.
+        for (var it : new ExpectedHosts(hosts.timeline()).missingAt(period.to())) {
+            if (!it.isEphemeral()
+                    && !it.hosts().isEmpty()
+                    && hosts.timeline()
+                            .statusAt(it.hosts().getFirst(), period.to())
+                            .orElseThrow()
+                            .isRunning()) {
+                down.add(
+                        new Pending(Symptom.DOWN, it.hosts().getFirst(), it.description(), period));
+            }
+        }
+        return down.stream()
+                .filter(it -> !hosts.isClient(it.host()))
+                .map(it -> new RecoveryResult(run.recoveryCheck()).judge(check, it))
+                .min(Comparator.comparing(it -> it.answer() != Answer.VIOLATED))
+                .orElseGet(() ->
+                        Judgement.held(
+                                check,
+                                Concern.LIVENESS,
+                                "no program stayed down",
+                                run.history().watchedSince(SimTime.ZERO)));
     }
 
     /// A program that hangs is not up, but only the threads of Java programs are examined.

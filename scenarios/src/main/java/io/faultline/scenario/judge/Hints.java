@@ -3,6 +3,7 @@ package io.faultline.scenario.judge;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.Interval;
 import io.faultline.report.verdict.Hint;
+import io.faultline.scenario.Recovered;
 import io.faultline.scenario.Symptom;
 import io.faultline.scenario.format.Durations;
 
@@ -155,7 +156,7 @@ final class Hints {
         Optional<Hint> hint() {
             for (int rank = 0; rank < counts.length; rank++) {
                 // Fewer warnings are good news, and one busier host is a matter of balance.
-                if (differs(counts[rank], least[rank]) && !kind.of().equals(Work.WARNINGS)) {
+                if (differs(counts[rank], least[rank]) && !kind.of().equals(Recovered.WARNINGS)) {
                     return hint(rank == 0 ? kind.group() : idlest(), counts[rank], least[rank]);
                 }
                 if (rank == 0 && differs(most[rank], counts[rank])) {

@@ -4,6 +4,7 @@ import io.faultline.model.Kind;
 import io.faultline.model.fault.ClockSkew;
 import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.timeline.FaultPeriod;
+import io.faultline.report.timeline.Interval;
 import io.faultline.report.timeline.RunTimeline;
 
 import java.util.ArrayList;
@@ -25,15 +26,21 @@ record LastingFaults(
     /// A clock that was set once stays wrong, and every system has to live with that.
     private static final String CLOCK_SKEW = Kind.name(ClockSkew.class);
 
-    static LastingFaults of(FinishedRun run, List<FaultPeriod> faults) {
+    static LastingFaults of(FinishedRun run, List<FaultPeriod> faults, Interval finalPeriod) {
         var active = new ArrayList<>(faults);
         active.removeIf(it -> it.to() != RunTimeline.NEVER || it.kind().equals(CLOCK_SKEW));
         long end = run.endTime().nanos();
         var out = new HashSet<>(active.isEmpty() ? List.of() : run.timeline().cutOffHosts(end));
         active.forEach(it -> out.addAll(it.hosts()));
         var requests = new HashMap<String, NavigableSet<Long>>();
+        // A client may be bound to a dead replica, but somebody must be served.
+        boolean isServing =
+                !out.isEmpty()
+                        && run.timedCalls().stream()
+                                .anyMatch(
+                                        it -> it.isSuccess() && it.toNanos() >= finalPeriod.from());
         for (var traffic : run.output().requests().dependencies()) {
-            if (out.contains(traffic.series().callee())) {
+            if (isServing && out.contains(traffic.series().callee())) {
                 var times =
                         requests.computeIfAbsent(traffic.series().caller(), _ -> new TreeSet<>());
                 traffic.series().attempts(end).forEach(it -> times.add(it.sentAt()));

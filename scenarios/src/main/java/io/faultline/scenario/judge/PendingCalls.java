@@ -6,7 +6,6 @@ import io.faultline.model.history.Operation;
 import io.faultline.report.diagnosis.Awaiting;
 import io.faultline.report.invariant.history.TimedCall;
 import io.faultline.report.invariant.history.TimedCall.Ending;
-import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.Interval;
 import io.faultline.scenario.Symptom;
@@ -26,8 +25,6 @@ final class PendingCalls {
     /// With this many calls in the final period, an outage of every third call goes unseen in 2% of
     /// runs.
     private static final int ENOUGH_CALLS = 10;
-
-    private static final int MAX_QUOTE_LENGTH = 160;
 
     private final RecoveryCheck recovery;
     private final FinishedRun run;
@@ -162,7 +159,7 @@ final class PendingCalls {
                                 Symptom.FAILED_CALLS,
                                 last.client(),
                                 last.operationName(),
-                                describe(series, witness),
+                                describe(series),
                                 series.period,
                                 awaiting(series),
                                 OptionalInt.of(witness)));
@@ -179,13 +176,15 @@ final class PendingCalls {
                 : Awaiting.TIME;
     }
 
-    private String describe(Series series, int witness) {
+    private String describe(Series series) {
         var last = series.bad.getLast();
-        var quote =
-                Printable.truncate(run.trace().get(witness).what().toString(), MAX_QUOTE_LENGTH);
+
         if (last.isUnfinished()) {
-            return "%s did not recover: '%s' has waited since %s"
-                    .formatted(last.client(), quote, new SimTime(last.fromNanos()));
+            return "%s did not recover: a %s has waited since %s"
+                    .formatted(
+                            last.client(),
+                            CallSeries.noun(last.call()),
+                            new SimTime(last.fromNanos()));
         }
         return "%s did not recover: %s of its last %s %s"
                 .formatted(
@@ -193,7 +192,7 @@ final class PendingCalls {
                         Quantity.count(series.bad.size()),
                         Quantity.count(series.count, CallSeries.noun(last.call())),
                         last.ending() == Ending.FAILED
-                                ? "failed, the last with '%s'".formatted(quote)
+                                ? "failed"
                                 : "took longer than " + Quantity.time(deadline.inTime()));
     }
 

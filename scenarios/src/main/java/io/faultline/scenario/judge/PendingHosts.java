@@ -97,8 +97,9 @@ final class PendingHosts {
         var host = status.host();
         var life = status.life().orElseThrow();
         if (status.machine() != Machine.ON || life.ending() == Life.Ending.FAULT) {
-            return recovery.lasting.keepOut(host)
-                            || timeline.isBystander(host) && !timeline.lastingFaults().isEmpty()
+            return timeline.lastingFaults().stream()
+                            .anyMatch(it ->
+                                    it.hosts().contains(host) || it.effects().containsValue(host))
                     ? Optional.empty()
                     : down(host, "is down", Awaiting.TIME, -1);
         }

@@ -86,8 +86,7 @@ final class ProgressCheck {
                 stall.lastFailure()
                         .filter(_ -> longest.durationNanos() <= stall.span().length() / 2);
         int witness = failure.flatMap(it -> it.call().endIndex()).orElse(longest.invocationIndex());
-        var quote =
-                Printable.truncate(run.trace().get(witness).what().toString(), MAX_QUOTE_LENGTH);
+        var quote = quote(run, witness);
         var summary =
                 Quantity.inMilliseconds(
                         "%s had no successful %s from %s to %s"
@@ -113,5 +112,9 @@ final class ProgressCheck {
                         OptionalInt.of(witness))
                 .withSummary(summary)
                 .about(List.of(stall.series().client()));
+    }
+
+    static String quote(FinishedRun run, int entry) {
+        return Printable.truncate(run.trace().get(entry).what().toString(), MAX_QUOTE_LENGTH);
     }
 }

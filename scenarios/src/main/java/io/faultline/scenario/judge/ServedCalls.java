@@ -44,7 +44,7 @@ final class ServedCalls {
     Optional<Judgement> judge() {
         var run = recovery.run;
         var check = CheckKind.CLIENT_PROGRESS.idWithoutKey();
-        var since = "after " + recovery.lastDisruption();
+        var since = "after " + recovery.disruptions.nameOfLast();
         if (successes == 0) {
             boolean isStated =
                     run.expectations().statedProgress().isPresent()

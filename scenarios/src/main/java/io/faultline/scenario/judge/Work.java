@@ -4,14 +4,13 @@ import io.faultline.model.Kind;
 import io.faultline.model.entity.CallCounts;
 import io.faultline.model.entity.EntityActivity;
 import io.faultline.model.history.AttemptSeries;
-import io.faultline.model.observation.CheckpointObserved.CheckpointWritten;
-import io.faultline.model.observation.ElectionObserved.EntryCommitted;
-import io.faultline.model.observation.MigrationObserved.MigrationCommitted;
 import io.faultline.model.observation.Observed.RoundCompleted;
 import io.faultline.model.observation.Observed.RoundWentOn;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.text.LogLevel;
 import io.faultline.report.timeline.Interval;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.Recovered;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -28,9 +27,6 @@ import java.util.concurrent.TimeUnit;
 /// @param host empty in a model, like its group
 /// @param of a method, a program that it calls, an operation of a client, or an event of a model
 record Work(String host, String group, String of, CallCounts counts) {
-
-    /// The lines that a program logs with the level of a warning or an error.
-    static final String WARNINGS = "warnings";
 
     private static final MathContext TWO_DIGITS = new MathContext(2);
 
@@ -52,25 +48,21 @@ record Work(String host, String group, String of, CallCounts counts) {
             return all;
         }
         var times = new TreeMap<String, SortedMap<String, List<Long>>>();
-        if (run.scenario().programs().isPresent()) {
+        if (run.scenario().system() instanceof Programs) {
             readPrograms(run, times);
         }
         for (var entry :
                 run.trace()
-                        .only(
-                                EntryCommitted.class,
-                                RoundCompleted.class,
-                                RoundWentOn.class,
-                                MigrationCommitted.class,
-                                CheckpointWritten.class)) {
-            timesOf(
-                            times,
-                            "",
-                            Kind.name(
-                                    entry.what() instanceof RoundWentOn
-                                            ? RoundCompleted.class
-                                            : entry.what().getClass()))
-                    .add(entry.time().nanos());
+                        .from(
+                                0,
+                                it ->
+                                        it == RoundWentOn.class
+                                                || Recovered.EVENTS_OF_MODELS.contains(it))) {
+            var kind =
+                    entry.what() instanceof RoundWentOn
+                            ? RoundCompleted.class
+                            : entry.what().getClass();
+            timesOf(times, "", Kind.name(kind)).add(entry.time().nanos());
         }
         times.forEach((host, kinds) ->
                 kinds.forEach((of, some) -> {
@@ -105,7 +97,7 @@ record Work(String host, String group, String of, CallCounts counts) {
             if (LogLevel.findIn(((Printed) entry.what()).line())
                     .filter(LogLevel::isWarningOrError)
                     .isPresent()) {
-                timesOf(times, entry.actor(), WARNINGS).add(entry.time().nanos());
+                timesOf(times, entry.actor(), Recovered.WARNINGS).add(entry.time().nanos());
             }
         }
     }

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// When the acknowledged writes of one client became visible in its list, or in the copy of that. A
 /// write is visible once a server has returned it, and no replica of that server lacks it.
@@ -17,14 +16,9 @@ import java.util.stream.Stream;
 /// @param writes in order of acknowledgement; the first is that of the warm-up
 /// @param listTimes when the lists during the load were answered, in order; empty if the client did
 ///   not know that its writes are deferred
-/// @param beganLate whether the lists began when the planned load had ended. The writes that were
-///   visible by then are left out, because their delays are unknown
+
 public record WriteVisibility(
-        String client,
-        boolean isCopy,
-        List<Write> writes,
-        List<Long> listTimes,
-        boolean beganLate) {
+        String client, boolean isCopy, List<Write> writes, List<Long> listTimes) {
 
     static final long NEVER = Long.MAX_VALUE;
 
@@ -65,34 +59,17 @@ public record WriteVisibility(
         for (boolean isCopy : List.of(false, true)) {
             var lists = new ArrayList<>(history.requests().listings());
             lists.removeIf(it -> !it.client().equals(client) || it.isCopy() != isCopy);
-            var lateLists = lists.stream().filter(Listing::beganLate).toList();
-            lists.removeIf(Listing::beganLate);
-            var listTimes = answerTimesOf(lists);
+            var listTimes = lists.stream().map(Listing::answeredNanos).toList();
             for (var it : answered) {
                 if (it.call().kind() == (isCopy ? Operation.SCAN : Operation.LIST)) {
                     var ids = it.call().listedItems();
                     // The final reads name a copy as its server, followed by a path.
                     var server = it.call().call().values().getFirst().split("/", 2)[0];
                     lists.add(
-                            new Listing(
-                                    client,
-                                    isCopy,
-                                    false,
-                                    server,
-                                    it.fromNanos(),
-                                    it.toNanos(),
-                                    ids));
+                            new Listing(client, isCopy, server, it.fromNanos(), it.toNanos(), ids));
                 }
             }
-            if (listTimes.isEmpty() && !lateLists.isEmpty()) {
-                var writes = writesSince(lateLists, answered, lists);
-                if (!writes.isEmpty()) {
-                    all.add(
-                            new WriteVisibility(
-                                    client, isCopy, writes, answerTimesOf(lateLists), true));
-                    continue;
-                }
-            }
+
             var writes =
                     lists.isEmpty()
                             ? List.<Write>of()
@@ -100,36 +77,10 @@ public record WriteVisibility(
             if (writes.stream()
                     .anyMatch(
                             it -> !listTimes.isEmpty() || it.isSeen() && it.minDelayNanos() > 0)) {
-                all.add(new WriteVisibility(client, isCopy, writes, listTimes, false));
+                all.add(new WriteVisibility(client, isCopy, writes, listTimes));
             }
         }
         return all;
-    }
-
-    private static List<Long> answerTimesOf(List<Listing> lists) {
-        return lists.stream().map(Listing::answeredNanos).toList();
-    }
-
-    /// The writes that were missing when the load ended, and all later ones. Empty unless one of
-    /// the former was seen to arrive, because lists also lack writes that are lost or expired.
-    private static List<Write> writesSince(
-            List<Listing> lateLists, List<TimedCall> answered, List<Listing> finalReads) {
-        long began = lateLists.getFirst().sentNanos();
-        long ended = lateLists.getLast().answeredNanos();
-        var lists = Stream.concat(lateLists.stream(), finalReads.stream()).toList();
-        var all = writesIn(answered, lists, false);
-        var writes =
-                all.stream()
-                        .skip(1)
-                        .filter(it -> it.acknowledgedAt() >= began || it.minDelayNanos() > 0)
-                        .collect(Collectors.toCollection(ArrayList::new));
-        if (writes.stream().noneMatch(it -> it.acknowledgedAt() < began && it.seenAt() <= ended)) {
-            return List.of();
-        }
-        // The write of the warm-up was visible at once, or the lists would have begun then.
-        long warmUp = all.getFirst().acknowledgedAt();
-        writes.addFirst(new Write(all.getFirst().call(), warmUp, warmUp, warmUp));
-        return writes;
     }
 
     private static List<Write> writesIn(

@@ -1,9 +1,10 @@
-package io.faultline.scenario;
+package io.faultline.scenario.judge;
 
 import io.faultline.report.Unchecked;
+import io.faultline.scenario.ProgramInput;
+import io.faultline.scenario.Scenario;
 import io.faultline.scenario.entity.BoundedCache;
 import io.faultline.scenario.entity.SideRun;
-import io.faultline.scenario.judge.Behaviour;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.util.function.Function;
 
 /// Keeps the runs of scenarios without their faults. All seeds of a scenario share one, so a seed
 /// has the same verdict alone as in a search.
-final class ControlRun {
+public final class ControlRun {
 
     private static final long SEED = 1;
 
@@ -22,7 +23,7 @@ final class ControlRun {
     private ControlRun() {}
 
     /// @param scenario with its planned phases and its drawn faults
-    static Behaviour of(Scenario scenario, Function<Scenario, Behaviour> run) {
+    public static Behaviour of(Scenario scenario, Function<Scenario, Behaviour> run) {
         var calm = scenario.withFaults(List.of()).withSeed(SEED);
         var code = calm.entities().isPresent() ? calm.entities().get().groups() : lastChanges(calm);
         var classes = Thread.currentThread().getContextClassLoader();

@@ -1,0 +1,124 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.Kind;
+import io.faultline.report.diagnosis.Awaiting;
+import io.faultline.report.program.LastingOutage;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Interval;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Symptom;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Puts the outcome of a [RecoveryCheck] into words. What is pending makes a run inconclusive
+/// instead of violated if the run did not test the deadline.
+public record RecoveryResult(RecoveryCheck recovery) {
+
+    /// Empty if nothing is pending, and there is no client to speak of.
+    ///
+    /// @param isDecided whether another check is violated, so that the run has not waited
+    Optional<Judgement> judge(boolean isDecided) {
+        var run = recovery.run;
+        if (run.startupFailure().isPresent()
+                || recovery.pending.isEmpty() && !run.expectations().checksProgress()) {
+            return Optional.empty();
+        }
+        var result =
+                recovery.pending.isEmpty()
+                        ? new ServedCalls(recovery).judge()
+                        : Optional.of(judgeFirst());
+        boolean isOpen = result.filter(it -> it.answer() == Answer.INCONCLUSIVE).isPresent();
+        if (isOpen
+                && (isDecided
+                        || !run.isComplete()
+                        || run.expectations().toleratesBrokenEnd()
+                        || run.system().expectsFailure(run))) {
+            return Optional.empty();
+        }
+        return result;
+    }
+
+    private Judgement judgeFirst() {
+        var first = recovery.firstOverdue().orElse(recovery.pending.getFirst());
+        var kind =
+                first.symptom() == Symptom.FAILED_CALLS
+                        ? CheckKind.CLIENT_PROGRESS
+                        : CheckKind.RECOVERY;
+        return judge(kind.idWithoutKey(), first);
+    }
+
+    Judgement judge(CheckId check, Pending it) {
+        var doubt = new ExcessiveFaults(recovery.run, recovery.lasting).reason().orElse(null);
+        if (doubt == null && !recovery.isOverdue(it)) {
+            doubt =
+                    "the run or its load ended before the deadline at %s; let it last longer"
+                            .formatted(new SimTime(recovery.deadline.dueAt()));
+        }
+        var age = Quantity.time(it.period().to() - recovery.deadline.calmSince());
+        var when =
+                it.awaiting() == Awaiting.NOTHING
+                        ? ""
+                        : ", %s after %s".formatted(age, recovery.disruptions.nameOfLast());
+        var quote =
+                it.symptom() == Symptom.FAILED_CALLS && it.witness().isPresent()
+                        ? " ('%s')"
+                                .formatted(
+                                        ProgressCheck.quote(recovery.run, it.witness().getAsInt()))
+                        : "";
+        var finding =
+                it.description()
+                        + quote
+                        + (doubt == null ? when + "; " + remedyFor(it) : ", but " + doubt);
+        var answer = doubt == null ? Answer.VIOLATED : Answer.INCONCLUSIVE;
+        return new Judgement(
+                        check,
+                        Concern.LIVENESS,
+                        answer,
+                        Quantity.inMilliseconds(finding),
+                        it.witness())
+                .withSummary(Quantity.inMilliseconds(it.description()))
+                .about(it.host().isEmpty() ? List.of() : List.of(it.host()));
+    }
+
+    private static String remedyFor(Pending it) {
+        var excuse =
+                "expect recovered: { except: [{ symptom: %s%s%s }] }"
+                        .formatted(
+                                Kind.name(it.symptom()),
+                                it.host().isEmpty() ? "" : ", host: " + it.host(),
+                                it.method().isEmpty() ? "" : ", method: " + it.method());
+        return switch (it.symptom()) {
+            case CHANGED_WORK -> "see expect.recovered.work";
+            case LATE_WRITES -> "if that is correct, raise expect.recovered.inTime";
+            case FAILED_CALLS ->
+                    "if some calls may fail, set a threshold on error.rate, or " + excuse;
+            default -> "if that is correct, " + excuse;
+        };
+    }
+
+    /// The clients whose calls still fail at the deadline.
+    public List<LastingOutage> lastingOutages() {
+        var outages = new ArrayList<LastingOutage>();
+        for (var it :
+                recovery.run.expectations().toleratesBrokenEnd()
+                        ? List.<Pending>of()
+                        : recovery.pending) {
+            if (it.symptom() == Symptom.FAILED_CALLS
+                    && recovery.isOverdue(it)
+                    && recovery.run.callers().contains(it.host())) {
+                outages.add(
+                        new LastingOutage(
+                                it.host(),
+                                new Interval(recovery.deadline.calmSince(), it.period().to())));
+            }
+        }
+        return outages;
+    }
+}
