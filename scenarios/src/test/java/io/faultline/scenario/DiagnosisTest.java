@@ -596,7 +596,7 @@ class DiagnosisTest {
         assertThat(exit(HALF, "never: [recovery-livelock]")).isEqualTo(3);
         assertThat(exit(HALF, "never: [\"recovery-livelock{spinning}\"]"))
                 .as("it ends with failed shards")
-                .isEqualTo(2);
+                .isEqualTo(3);
         assertThat(exit(HALF, "never: [quorum-misperception]")).isEqualTo(1);
     }
 

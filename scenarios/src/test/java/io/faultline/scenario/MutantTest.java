@@ -116,6 +116,7 @@ class MutantTest {
             script:
               - { at: 0s, operation: { partition: P0, service: 3s } }
               - { at: 100ms, report: { partitions: [P1], times: 2 } }
+            expect: { tolerates: [unrecovered] }
             """;
 
     private static final String UNDER_LOAD =

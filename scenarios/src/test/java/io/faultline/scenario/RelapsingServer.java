@@ -20,7 +20,6 @@ import java.util.Map;
 /// - `one-port`: it does not reopen its second port.
 /// - `hanging`: no request gets a response.
 /// - `crashing`: it exits 11 s after each start.
-/// - `resyncing`: it repeats its first synchronisation, which fails.
 /// - `warning`: it repeats a warning.
 /// - `slow-start`: it listens only after 20 s.
 /// - `deaf`: it closes its port, and keeps running.
@@ -80,11 +79,8 @@ public final class RelapsingServer {
         if (defect.equals("crashing") && second == 11) {
             Runtime.getRuntime().halt(1);
         }
-        if (defect.equals("resyncing") || defect.equals("warning")) {
+        if (defect.equals("warning")) {
             System.out.println("WARN the buffer is full");
-        }
-        if (defect.equals("resyncing")) {
-            System.out.println("INFO synchronising");
         }
     }
 

@@ -257,10 +257,6 @@ final class ClientImpact {
         }
     }
 
-    boolean haveAllOutagesEnded() {
-        return outages.stream().allMatch(Outage::hasRecovered);
-    }
-
     /// The availability, as in the table; empty if every call succeeded.
     Optional<String> cost() {
         return Optional.of(availability)

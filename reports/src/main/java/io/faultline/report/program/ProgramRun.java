@@ -89,11 +89,6 @@ public final class ProgramRun {
         return ClientImpact.of(this).map(ClientImpact::buildTable);
     }
 
-    /// Whether there is an impact table in which every outage ends.
-    public boolean isServiceShownAsBack() {
-        return ClientImpact.of(this).filter(ClientImpact::haveAllOutagesEnded).isPresent();
-    }
-
     /// What the faults cost the clients, in a few words; empty if every call succeeded.
     public Optional<String> cost() {
         return ClientImpact.of(this).flatMap(ClientImpact::cost);

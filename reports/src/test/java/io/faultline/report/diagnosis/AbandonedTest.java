@@ -29,10 +29,8 @@ class AbandonedTest {
         var found = findings(SHARD_DOWN_STORY, false);
 
         assertThat(found)
-                .extracting(Finding::inShort)
-                .containsExactly(
-                        "P3 is down at the end of the run, and nothing would detect it (abandoned"
-                                + " since 1.000s)");
+                .extracting(it -> it.grave().orElseThrow())
+                .containsExactly("P3 is down at the end of the run, and nothing would detect it");
         assertThat(Finding.grave(found, found.getFirst().to())).isEqualTo(found);
     }
 

@@ -15,21 +15,19 @@ import java.util.List;
 import java.util.Map;
 
 /// The load that a scenario states for a declared client, or for the users of a service chain.
-record DeclaredLoad(Rate rate, List<RateChange> schedule, boolean isOpenLoop) {
+record DeclaredLoad(Rate rate, List<RateChange> schedule) {
     /// By the name of the client.
     static Map<String, DeclaredLoad> in(Scenario scenario) {
         var loads = new LinkedHashMap<String, DeclaredLoad>();
         for (var entry : scenario.clients().map(Clients::clients).orElse(Map.of()).entrySet()) {
             var client = entry.getValue();
             var schedule = client.schedule().orElse(List.of());
-            loads.put(
-                    entry.getKey(), new DeclaredLoad(client.rate(), schedule, client.isOpenLoop()));
+            loads.put(entry.getKey(), new DeclaredLoad(client.rate(), schedule));
         }
         scenario.entities()
                 .map(Entities::users)
                 .orElse(Map.of())
-                .forEach((host, it) ->
-                        loads.put(host, new DeclaredLoad(it.rate(), it.schedule(), true)));
+                .forEach((host, it) -> loads.put(host, new DeclaredLoad(it.rate(), it.schedule())));
         return loads;
     }
 
@@ -64,7 +62,7 @@ record DeclaredLoad(Rate rate, List<RateChange> schedule, boolean isOpenLoop) {
         scenario.workload()
                 .ifPresent(it ->
                         peaks.addAll(
-                                new DeclaredLoad(it.rate(), it.schedule(), true)
+                                new DeclaredLoad(it.rate(), it.schedule())
                                         .peaks(phases, endNanos)));
         peaks.removeIf(it -> it.from() > endNanos);
         if (scenario.system().loadProfile(phases, scenario.seed()).isPresent()) {

@@ -32,7 +32,6 @@ class BriefOutputTest {
                         "taking over the data of the crashed P2",
                         "longest outage",
                         "violated     never cascade",
-                        "inconclusive unexpected recovery-livelock{parked}",
                         "3 other findings; see --verbose",
                         "explain failures/load-transfer --seed 1")
                 .doesNotContain("standstill");

@@ -65,7 +65,7 @@ class ClientVerdictsTest {
                     PAGE_WITH_LINK       | 2 | only the first page
                     PAGE_WITH_COUNT      | 2 | only the first page
                     ERROR_PAGE_AS_LIST   | 2 | 'list' got '<html>Try later</html>'
-                    ERROR_OBJECT_AS_LIST | 3 | buyer had no successful read
+                    ERROR_OBJECT_AS_LIST | 3 | buyer did not recover
                     ERROR_ARRAY_AS_LIST  | 2 | 'list' got '["try later"]'
                     ERROR_PAGE_AS_ITEM   | 2 | did not understand a response: 'read' got '<html>Try later</html>'
                     FIRST_PAGE           | 2 | exactly the first 10 ids
@@ -106,7 +106,7 @@ class ClientVerdictsTest {
                         "phases: { chaos: 4s }\n"
                                 + "faults: [{ during: 3s..4s, pause: { nodes: [shop] } }]");
 
-        assertResult(run, exitCode, exitCode == 0 ? "HELD" : "buyer had no successful write");
+        assertResult(run, exitCode, exitCode == 0 ? "HELD" : "VIOLATED (LIVENESS)");
     }
 
     @Test
@@ -114,7 +114,7 @@ class ClientVerdictsTest {
     void aShortRunGoesOnUntilItsFailingWritesAreAViolation() {
         var run = runItemOperations(Behaviour.UNAVAILABLE_FOR_WRITES, SHORT_PHASES);
 
-        assertResult(run, 3, "buyer had no successful write");
+        assertResult(run, 3, "buyer did not recover");
     }
 
     @Test

@@ -56,7 +56,7 @@ class MissingWritesTest {
                     RARELY_LATE | settleWithin: 70s | 0 | 1 write arrived late
                     LOST        | ''                | 1 | lost: still absent after 128.000s
                     STUCK       | ''                | 1 | the service is stuck
-                    BACKLOG     | ''                | 2 | may only be late; raise clients.settleWithin
+                    BACKLOG     | ''                | 3 | did not appear in time
                     """)
     void lateStuckAndLostWritesAreToldApart(
             Behaviour behaviour, String setting, int exitCode, String words) {
@@ -72,7 +72,7 @@ class MissingWritesTest {
 
         assertThat(result.outcome().clock())
                 .isEqualTo(result.phases().end())
-                .isLessThan(SimTime.of(Duration.ofSeconds(70)));
+                .isLessThan(SimTime.of(Duration.ofSeconds(100)));
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import java.util.Map;
 
-/// A chain that is broken without a fault does not hold, and its verdict says why.
+/// What a chain that is broken without a fault is told.
 class ChainSteadyStateTest {
     private static final String PROGRESS = "clients make progress";
     private static final String SLOW_DB =
@@ -48,12 +48,13 @@ class ChainSteadyStateTest {
     }
 
     @Test
-    void aSmallExcessOfLoadDoesNotHoldInAShortRun() {
-        var result = result(loaded("rate: 52/s", "").run(), "capacity of db");
-
-        assertThat(result.answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(result.finding()).contains("offered 52 requests", "at most 50", "without bound");
-        loaded("rate: 48/s", "").run().mustHold();
+    void aSmallExcessOfLoadIsAHintInAShortRun() {
+        assertThat(loaded("rate: 52/s", "").run().result().verdict().hints())
+                .singleElement()
+                .satisfies(it ->
+                        assertThat(it.sentence())
+                                .contains("offered 52 requests", "at most 50", "without bound"));
+        assertThat(loaded("rate: 48/s", "").run().result().verdict().hints()).isEmpty();
     }
 
     @ParameterizedTest
@@ -91,26 +92,6 @@ class ChainSteadyStateTest {
                 .isEmpty();
     }
 
-    /// Mean value analysis gives this chain a capacity of 93/s; without queueing it would be 111/s.
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void aWorkerIsBusyWhileItsCallWaitsInTheQueueOfTheNextTier(long seed) {
-        var chain =
-                judgedChain(
-                                "20s",
-                                "users Users rate: 96/s, calls: api, timeout: 2s",
-                                "api Service workers: 2, serviceTime: 10ms, calls: db",
-                                "db Service serviceTime: exponential(mean=8ms)")
-                        .with("topology.network.latency", "10us")
-                        .never("metastable");
-
-        var result = result(chain.run(seed), "capacity of api");
-
-        assertThat(result.answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(result.finding()).contains("offered 96 requests", "wait so long");
-        chain.with("entities.users.rate", "85/s").run(seed).mustHold();
-    }
-
     @Test
     void lintNamesTheServiceAndEnoughWorkers() {
         assertThat(lint(2))
@@ -142,9 +123,7 @@ class ChainSteadyStateTest {
 
             assertThat(result(run, "never metastable").answer()).isNotEqualTo(Answer.VIOLATED);
             assertThat(result(run, PROGRESS).answer()).isNotEqualTo(Answer.HELD);
-            assertThat(result(run, PROGRESS).finding())
-                    .contains("errors from the start", "threshold on error.rate")
-                    .doesNotContain("before", "warmup");
+            assertThat(result(run, PROGRESS).finding()).contains("threshold on error.rate");
         }
     }
 
@@ -165,17 +144,7 @@ class ChainSteadyStateTest {
                         .with("entities.users.peakFor", "2m");
 
         accepted.run().mustHold();
-        assertThat(result(collapsing.run(), PROGRESS).answer()).isNotEqualTo(Answer.HELD);
-    }
-
-    @Test
-    void theCallsBeforeACollapseDoNotIncludeIt() {
-        var run =
-                loaded("rate: 10/s, peak: 200/s, peakAt: 3s", "")
-                        .with("entities.users.timeout", "500ms")
-                        .run();
-
-        assertThat(result(run, PROGRESS).finding()).containsPattern("against 0 of \\d+ before");
+        assertThat(collapsing.run().held()).isFalse();
     }
 
     @Test

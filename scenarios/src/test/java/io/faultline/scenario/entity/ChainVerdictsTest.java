@@ -116,10 +116,18 @@ class ChainVerdictsTest {
     }
 
     @Test
-    void aNormalErrorRateRaisesNoAlarm() {
-        var run = healthy().with("entities.api.timeout", "100ms").run().mustHold();
+    void callsMayFailOnlyAtAStatedRate() {
+        var impatient = healthy().with("entities.api.timeout", "100ms");
 
-        assertThat(errorRate(run)).isBetween(0.002, 0.03);
+        assertThat(result(impatient.run(), "clients make progress").answer())
+                .isEqualTo(Answer.VIOLATED);
+        assertThat(
+                        errorRate(
+                                impatient
+                                        .with("thresholds", "{ error.rate: [<5%] }")
+                                        .run()
+                                        .mustHold()))
+                .isPositive();
     }
 
     @Test

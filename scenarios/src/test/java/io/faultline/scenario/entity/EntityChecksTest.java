@@ -105,7 +105,7 @@ class EntityChecksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"unsynced, linearizable", "refusing, clients make progress"})
+    @CsvSource({"unsynced, linearizable", "refusing, the system ends healthy"})
     void clientsGetTheHistoryAndRecoveryChecks(String defect, String check) {
         assertThat(result(register(defect).fault(CRASH).run(), check).answer())
                 .isEqualTo(Answer.VIOLATED);
@@ -115,7 +115,7 @@ class EntityChecksTest {
     @Test
     void aClientThatOnlyReadsAfterTheFaultShowsOnlyTheRecoveryOfReads() {
         assertThat(result(register("none").fault(CRASH).run(), "reads make progress").finding())
-                .startsWith("c1 began no write after the last fault");
+                .startsWith("no write succeeded after the last fault");
     }
 
     @Test

@@ -159,7 +159,7 @@ expect: { %s }
 
     @ParameterizedTest
     @Tag("extended")
-    @CsvSource({"broken, 2", "harmless, 0"})
+    @CsvSource({"broken, 3", "harmless, 0"})
     void aRunWithClientsDoesNotEndOnTheOldResultOfACommand(String file, int exitCode) {
         ServerScenarios.assumeSupervisorAvailable();
         var result =

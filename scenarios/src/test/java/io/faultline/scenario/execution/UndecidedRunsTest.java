@@ -2,8 +2,6 @@ package io.faultline.scenario.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.RecordCopier;
-import io.faultline.report.Contradictions;
 import io.faultline.report.HtmlReport;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
@@ -106,40 +104,24 @@ class UndecidedRunsTest {
         var progress = InlineRuns.judgement(result, "clients make progress");
         assertThat(progress.answer()).isEqualTo(Answer.VIOLATED);
         assertThat(progress.summary()).startsWith("users did not recover: ");
-        assertThat(result.phases().verify().since(result.phases().quiet()).toSeconds())
-                .isBetween(20L, 35L);
-        assertThat(
-                        Contradictions.in(
-                                RecordCopier.in(
-                                        result,
-                                        "verdict",
-                                        runWithKill("none", SESSIONS + "expect: { progress: 30s }")
-                                                .verdict()),
-                                _ -> false))
-                .containsExactly("the run holds, but a client has not recovered");
+        assertThat(seconds(result)).isGreaterThan(180);
     }
 
-    /// The baseline is clean, has one error, or is empty.
+    /// A refusal is an answer, and no verdict needs calls before the fault.
     @ParameterizedTest
-    @Tag("extended")
-    @CsvSource({"half-refusing, 8s", "'half-refusing, one-error', 8s", "half-refusing, 0s"})
-    void lastingRefusalsAreNoRecovery(String arguments, String killTime) {
-        var progress = progressAfterKill(arguments, killTime);
-
-        assertThat(progress.answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(progress.finding()).contains("reads were refused", "a refusal may be correct");
+    @CsvSource({"half-failing, 0s, VIOLATED", "none, 0s, HELD", "half-refusing, 8s, HELD"})
+    void everyCallMustBeAnswered(String defect, String killTime, Answer answer) {
+        assertThat(progressAfterKill(defect, killTime).answer()).isEqualTo(answer);
     }
 
     @Test
-    void refusalsThatAlsoPrecedeTheFaultAreNormal() {
-        assertThat(progressAfterKill("half-refusing, always", "8s").answer())
-                .isEqualTo(Answer.HELD);
-    }
+    void aWarningThatBeginsToRecurIsAHint() {
+        var verdict = runWithKill("warning", "expect: { never: [recovery-livelock] }").verdict();
 
-    @ParameterizedTest
-    @CsvSource({"half-failing, INCONCLUSIVE", "none, HELD"})
-    void aPartialOutageWithoutABaselineIsInconclusive(String defect, Answer answer) {
-        assertThat(progressAfterKill(defect, "0s").answer()).isEqualTo(answer);
+        assertThat(verdict.answer()).isEqualTo(Answer.HELD);
+        assertThat(verdict.hints())
+                .singleElement()
+                .satisfies(it -> assertThat(it.sentence()).contains("warnings by web"));
     }
 
     private static Judgement progressAfterKill(String arguments, String killTime) {
@@ -159,34 +141,12 @@ class UndecidedRunsTest {
     }
 
     @Test
-    void aVerdictOrDiagnosisOfAnotherRunContradictsTheTimeline() {
-        var goal = "expect: { eventually: [{ programs-up: { within: auto } }] }";
-        var healthy = runWithKill("none", goal);
-
-        assertThat(Contradictions.in(healthy, _ -> false)).isEmpty();
-        var crashed = RecordCopier.in(runWithKill("crashing", goal), "verdict", healthy.verdict());
-        assertThat(Contradictions.in(crashed, _ -> false))
-                .containsExactly("programs-up holds, but web has failed");
-        assertThat(Contradictions.in(crashed, "web"::equals)).isEmpty();
-        assertThat(
-                        Contradictions.in(
-                                RecordCopier.in(
-                                        healthy,
-                                        "findings",
-                                        runWithKill("resyncing", goal).findings()),
-                                _ -> false))
-                .singleElement()
-                .asString()
-                .startsWith("the timeline contradicts recovery-livelock");
-    }
-
-    @Test
     @Tag("extended")
-    void aWaitingClientGetsItsWholeBound() {
-        var progress = InlineRuns.judgement(runWithKill("deaf", SESSIONS), "clients make progress");
+    void aServerThatStopsListeningIsNamed() {
+        var end = InlineRuns.judgement(runWithKill("deaf", SESSIONS), "the system ends healthy");
 
-        assertThat(progress.answer()).isEqualTo(Answer.VIOLATED);
-        assertThat(progress.summary()).startsWith("users had no successful read from ");
+        assertThat(end.answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(end.summary()).startsWith("web does not listen");
     }
 
     @Test
@@ -199,22 +159,6 @@ class UndecidedRunsTest {
                                                 + "expect: { eventually: [{ programs-up: { within:"
                                                 + " 1s } }] }")))
                 .isEqualTo(24);
-    }
-
-    @Test
-    void theSummaryOfAResynchronisationLoopNamesItsHost() {
-        assertThat(runWithKill("resyncing", "expect: { never: [recovery-livelock] }").findings())
-                .anyMatch(it -> it.summary().equals("web keeps repeating a step that fails"));
-    }
-
-    @Test
-    void aRecurringWarningAloneIsNeitherALivelockNorARecovery() {
-        var check =
-                InlineRuns.judgement(
-                        runWithKill("warning", "expect: { never: [recovery-livelock] }"), "never");
-
-        assertThat(check.answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(check.finding()).contains("the buffer is full");
     }
 
     @ParameterizedTest

@@ -23,7 +23,7 @@ class BrokenEndTest {
     }
 
     private static void assertEndsBroken(Result result, String symptom) {
-        assertThat(exitCode(result)).isEqualTo(2);
+        assertThat(exitCode(result)).isEqualTo(3);
         assertThat(InlineRuns.judgement(result, ENDS_HEALTHY).finding()).contains(symptom);
     }
 
@@ -80,8 +80,8 @@ expect: { never: [split-brain] }
         }
 
         @ParameterizedTest
-        @CsvSource({"1000000, 2", "2, 0"})
-        void aLeaderMustCommitEntries(int slowdown, int exitCode) {
+        @CsvSource({"1000000, 1", "2, 0"})
+        void aLeaderThatCommitsNoEntriesGetsAHint(int slowdown, int hints) {
             var result =
                     InlineRuns.run(
 """
@@ -94,7 +94,7 @@ expect: { never: [election-livelock] }
 """,
                             slowdown);
 
-            assertThat(exitCode(result)).isEqualTo(exitCode);
+            assertThat(result.verdict().hints()).hasSize(hints);
         }
 
         @ParameterizedTest
@@ -115,14 +115,14 @@ expect: { always: [no-stale-read] }
         }
 
         @Test
-        void aRequestWithAHeavyTailIsNotUnanswered() {
+        void aRequestWithAHeavyTailHasTheTimeThatIsStated() {
             var result =
                     InlineRuns.run(
 """
 topology: { partitions: 4, network: { latency: 1ms } }
 workload: { rate: 20/s, service: "lognormal(p50=50ms,p99=5s)", discipline: concurrent }
 phases: { chaos: 30s }
-expect: { never: [split-brain] }
+expect: { never: [split-brain], recovered: { inTime: 10m } }
 """);
 
             assertThat(exitCode(result)).isZero();
@@ -199,7 +199,7 @@ expect: { eventually: [{ buckets-served: { within: 5s } }] }
         }
 
         @ParameterizedTest
-        @CsvSource({"half-failing, true", "hanging, true", "none, false"})
+        @CsvSource({"failing, true", "hanging, true", "none, false"})
         void requestsBetweenEntitiesNeedResponsesEvenWithoutAHistory(
                 String defect, boolean isBroken) {
             var result = runStore(defect, "records: false, patience: 1000000", "never: [cascade]");
@@ -260,7 +260,7 @@ expect: { eventually: [{ buckets-served: { within: 5s } }] }
         }
 
         @ParameterizedTest
-        @CsvSource({"failing, 2", "refusing, 2", "none, 0"})
+        @CsvSource({"failing, 3", "refusing, 3", "none, 0"})
         void retriesDoNotHideAReplicaThatReturnsOnlyErrors(String defect, int exitCode) {
             var result =
                     InlineRuns.run(

@@ -210,7 +210,7 @@ class CommandCrashTest {
 
     @ParameterizedTest
     @Tag("extended")
-    @CsvSource({"1000, 2", "4, 0"})
+    @CsvSource({"1000, 3", "4, 0"})
     void aHostWhoseWorkersKeepCrashingDoesNotHold(int crashes, int exitCode) {
         InstalledPrograms.assumeInstalled("python3");
 

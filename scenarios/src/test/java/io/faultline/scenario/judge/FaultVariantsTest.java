@@ -279,14 +279,6 @@ class FaultVariantsTest {
                         livelock,
                         restarts("web")),
                 ofHosts(
-                        "programs, resynchronisation loop",
-                        web,
-                        "resyncing",
-                        "none",
-                        "web",
-                        livelock,
-                        restarts("web")),
-                ofHosts(
                         "programs, cascade",
                         chain + idle,
                         "node1",

@@ -25,7 +25,7 @@ final class FragileEntities {
 
     enum Defect {
         NONE,
-        HALF_FAILING,
+        FAILING,
         HANGING,
         EXITING
     }
@@ -36,7 +36,6 @@ final class FragileEntities {
         private final Defect defect;
         private Duration lastRequest = Duration.ZERO;
         private boolean isDisturbed;
-        private int requests;
 
         Server(Defect defect) {
             this.defect = defect;
@@ -57,7 +56,7 @@ final class FragileEntities {
         public String write(String value) {
             isDisturbed |= uptime().minus(lastRequest).compareTo(DISTURBANCE) >= 0;
             lastRequest = uptime();
-            if (isDisturbed && defect == Defect.HALF_FAILING && ++requests % 2 == 0) {
+            if (isDisturbed && defect == Defect.FAILING) {
                 throw new CallTimeoutException("no connection");
             }
             if (isDisturbed && defect == Defect.HANGING) {

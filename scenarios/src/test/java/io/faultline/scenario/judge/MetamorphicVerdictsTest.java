@@ -130,17 +130,6 @@ class MetamorphicVerdictsTest {
                             "web",
                             "recovery-livelock"),
                     new Example(
-                            "resynchronisation loop",
-                            """
-                            programs:
-                              web: { main: RELAPSING, arguments: [$variant] }
-                            """,
-                            "resyncing",
-                            "none",
-                            OUTAGES,
-                            "web",
-                            "recovery-livelock"),
-                    new Example(
                             "chain of dependants",
                             """
                             programs:

@@ -11,10 +11,9 @@ import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.InlineRuns;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 
@@ -98,34 +97,24 @@ class RefusingHostsTest {
                 seed, RefusingHostsTest.class.getName(), shard, followsRedirects);
     }
 
-    @Test
-    void aShardThatKeepsRefusingDoesNotHold() {
-        assertShard7IsNamed(run(1, "conflicts: 0.05, refusals: 1, reload: 1h", false));
-    }
-
-    /// By chance, such a shard also accepts several calls in a row.
     @ParameterizedTest
-    @Tag("extended")
-    @CsvSource({"1, 0", "2, 0", "1, 0.02", "2, 0.02"})
-    void aShardThatKeepsRefusingSomeCallsDoesNotHold(long seed, double conflicts) {
-        assertShard7IsNamed(
-                run(seed, "conflicts: %s, refusals: 0.6, reload: 1h".formatted(conflicts), false));
-    }
-
-    private static void assertShard7IsNamed(Result result) {
+    @ValueSource(booleans = {true, false})
+    void aShardThatKeepsRefusingViolatesLiveness(boolean followsRedirects) {
+        var result = run(1, "conflicts: 0.05, refusals: 1, reload: 1h", followsRedirects);
         var end = InlineRuns.judgement(result, "the system ends healthy");
 
-        assertThat(end.answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(end.finding()).containsPattern("shard7 refused \\d+ of its last \\d+ requests");
+        assertThat(end.answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(end.finding()).contains("calls to shard7 were refused");
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 5s, false", "0.05, 0s, false", "0.3, 0s, false", "0.1, 1h, true"})
-    void refusalsThatEndAreUsualOrOnlyRedirectACallHold(
-            double conflicts, String reload, boolean followsRedirects) {
-        var shard = "conflicts: %s, refusals: 1, reload: %s".formatted(conflicts, reload);
+    @CsvSource({"0, 1, 5s", "0.05, 1, 0s", "0.3, 1, 0s", "0, 0.6, 1h"})
+    void refusalsThatEndOrAlternateWithAnswersHold(
+            double conflicts, double refusals, String reload) {
+        var shard =
+                "conflicts: %s, refusals: %s, reload: %s".formatted(conflicts, refusals, reload);
         for (int seed = 1; seed <= SEEDS; seed++) {
-            var verdict = run(seed, shard, followsRedirects).verdict();
+            var verdict = run(seed, shard, false).verdict();
 
             assertThat(verdict.answer()).as("%s", verdict).isEqualTo(Answer.HELD);
         }

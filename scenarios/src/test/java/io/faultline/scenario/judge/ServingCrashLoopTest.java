@@ -70,8 +70,8 @@ class ServingCrashLoopTest {
     void aLoopDoesNotHold(String expect) {
         var end = InlineRuns.judgement(run(1000, expect), "the system ends healthy");
 
-        assertThat(end.answer()).isEqualTo(Answer.INCONCLUSIVE);
-        assertThat(end.finding()).contains("server keeps failing");
+        assertThat(end.answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(end.finding()).contains("server has exited");
     }
 
     @ParameterizedTest

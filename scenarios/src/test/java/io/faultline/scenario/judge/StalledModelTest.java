@@ -16,17 +16,24 @@ class StalledModelTest {
     private static void assertBrokenOnlyIf(boolean isBroken, Result result, String symptom) {
         assertThat(result.verdict().exitCode())
                 .as("%s", result.verdict().byUrgency().getFirst())
-                .isEqualTo(isBroken ? 2 : 0);
+                .isEqualTo(isBroken ? 3 : 0);
         if (isBroken) {
             assertThat(InlineRuns.judgement(result, "the system ends healthy").finding())
                     .contains(symptom);
         }
     }
 
+    private static void assertHintOnlyIf(boolean isStalled, Result result, String work) {
+        assertThat(result.verdict().exitCode()).isZero();
+        assertThat(result.verdict().hints().stream().anyMatch(it -> it.name().contains(work)))
+                .as("%s", result.verdict().hints())
+                .isEqualTo(isStalled);
+    }
+
     @ParameterizedTest
     @Tag("extended")
     @CsvSource({"100, true", "1.5, false"})
-    void barrierRoundsMustComplete(double slowdown, boolean isBroken) {
+    void barrierRoundsThatStopGetAHint(double slowdown, boolean isBroken) {
         var result =
                 InlineRuns.run(
                         """
@@ -38,12 +45,12 @@ class StalledModelTest {
                         """,
                         slowdown);
 
-        assertBrokenOnlyIf(isBroken, result, "hardly any barrier rounds complete");
+        assertHintOnlyIf(isBroken, result, "round-completed");
     }
 
     @ParameterizedTest
     @CsvSource({"20s, true", "50s, false"})
-    void checkpointsMustSucceed(String timeout, boolean isBroken) {
+    void checkpointsMustSucceedAtAStatedRate(String timeout, boolean isBroken) {
         var result =
                 InlineRuns.run(
                         """
@@ -52,11 +59,13 @@ class StalledModelTest {
                           recovery: { strategy: { kind: restore, checkpoints: { interval: 1m, duration: 10s, timeout: %s, tolerated: 1000 } } }
                         phases: { chaos: 10m }
                         faults: [{ at: 30s, slow-disk: { nodes: [n1], factor: 3 } }]
-                        expect: { never: [split-brain] }
+                        expect: { recovered: { period: 5m, work: [{ of: checkpoint-written, atLeast: 0.005/s }] } }
                         """,
                         timeout);
 
-        assertBrokenOnlyIf(isBroken, result, "failing every checkpoint");
+        assertThat(result.verdict().exitCode())
+                .as("%s", result.verdict())
+                .isEqualTo(isBroken ? 3 : 0);
     }
 
     @ParameterizedTest
@@ -72,7 +81,7 @@ class StalledModelTest {
                         faults:
                           - { during: 1s..2s, disk-corruption: { nodes: [n1] } }
                           - { during: 5s..6s, crash: { nodes: [n1] } }
-                        expect: { never: [split-brain] }
+                        expect: { progress: 1m }
                         """,
                         onDamage);
 
@@ -81,7 +90,7 @@ class StalledModelTest {
 
     @ParameterizedTest
     @CsvSource({"150ms, true", "1ms, false"})
-    void migrationsMustBeCommitted(String delay, boolean isBroken) {
+    void migrationsThatAreAbortedGetAHint(String delay, boolean isBroken) {
         var result =
                 InlineRuns.run(
                         """
@@ -93,7 +102,7 @@ class StalledModelTest {
                         """,
                         delay);
 
-        assertBrokenOnlyIf(isBroken, result, "migrations keep being aborted");
+        assertHintOnlyIf(isBroken, result, "migration-committed");
     }
 
     @ParameterizedTest

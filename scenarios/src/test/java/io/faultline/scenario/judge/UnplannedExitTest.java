@@ -2,7 +2,6 @@ package io.faultline.scenario.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.InlineRuns;
 import io.faultline.scenario.InstalledPrograms;
 import io.faultline.scenario.Run;
@@ -44,7 +43,7 @@ class UnplannedExitTest {
 
         assertThat(run.held()).isTrue();
         assertThat(run.summary())
-                .startsWith("HELD  inline: unplanned exit at 1.000s")
+                .startsWith("HELD  inline (safety only): unplanned exit at 1.000s")
                 .contains(
                         "found  at 1.000s: app exited with code 3: ERROR the database is gone (2"
                                 + " times in total)");
@@ -93,10 +92,7 @@ class UnplannedExitTest {
                         """,
                         Relapsing.class.getName().replace("$", "$$"), laterCode, PAUSE, when);
 
-        assertThat(result.verdict().judgements()).noneMatch(it -> it.answer() == Answer.VIOLATED);
-        assertThat(result.verdict().answer() == Answer.HELD)
-                .as("%s", result.verdict())
-                .isEqualTo(holds);
+        assertThat(result.verdict().exitCode()).as("%s", result.verdict()).isEqualTo(holds ? 0 : 3);
     }
 
     @Test

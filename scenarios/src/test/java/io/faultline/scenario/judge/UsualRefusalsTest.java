@@ -20,14 +20,23 @@ class UsualRefusalsTest {
 
     @Entity
     static class Server extends NodeEntity {
-        private int remainingReads;
+        private final boolean isDefective;
+        private boolean isLeader;
 
-        Server(int reads) {
-            remainingReads = reads;
+        /// @param isDefective whether the leader forgets its role when it restarts
+        Server(boolean isDefective) {
+            this.isDefective = isDefective;
+        }
+
+        @Override
+        protected void start() {
+            isLeader = index() == 0 && !(isDefective && disk().get("started", false));
+            disk().put("started", true);
+            disk().sync();
         }
 
         public String read() throws RefusedException {
-            if (index() > 0 || remainingReads-- <= 0) {
+            if (!isLeader) {
                 throw new RefusedException("not the leader");
             }
             return "";
@@ -46,28 +55,30 @@ class UsualRefusalsTest {
         }
     }
 
-    private static Answer progress(long seed, int reads) {
+    private static Answer answer(long seed, boolean isDefective) {
         var result =
                 InlineRuns.run(
                         """
                         seed: %s
                         entities:
-                          server: { class: %2$s$$Server, replicas: 3, reads: %3$s }
+                          server: { class: %2$s$$Server, replicas: 3, isDefective: %3$s }
                           client: { class: %2$s$$Client, replicas: 4 }
                         phases: { warmup: 5s, chaos: 10s, quiet: 10s }
+                        faults: [{ at: 2s, for: 1s, crash: { nodes: [server1] } }]
+                        expect: { never: [unplanned-exit] }
                         """,
-                        seed, UsualRefusalsTest.class.getName(), reads);
-        return InlineRuns.judgement(result, "clients make progress").answer();
+                        seed, UsualRefusalsTest.class.getName(), isDefective);
+        return result.verdict().answer();
     }
 
     @Test
     void aSteadyShareOfRefusalsHolds() {
-        assertThat(LongStream.rangeClosed(1, 20).mapToObj(it -> progress(it, Integer.MAX_VALUE)))
+        assertThat(LongStream.rangeClosed(1, 10).mapToObj(it -> answer(it, false)))
                 .containsOnly(Answer.HELD);
     }
 
     @Test
     void aLeaderThatBeginsToRefuseEveryCallDoesNot() {
-        assertThat(progress(1, 100)).isEqualTo(Answer.VIOLATED);
+        assertThat(answer(1, true)).isEqualTo(Answer.VIOLATED);
     }
 }

@@ -102,15 +102,16 @@ class OwnSystemTest {
     }
 
     @Test
-    void aCrashWithoutAFailureDetectorIsInconclusive() {
-        assertThat(
-                        runForExitCode(
-                                """
-                                topology: { partitions: 5 }
-                                phases: { chaos: 30s }
-                                faults: [{ at: 5s, crash: { partitions: [P3] } }]
-                                """))
-                .isEqualTo(2);
+    void aCrashWithoutAFailureDetectorIsAFinding() {
+        var run =
+                run(
+"""
+topology: { partitions: 5 }
+phases: { chaos: 30s }
+faults: [{ at: 5s, crash: { partitions: [P3] } }]
+""");
+
+        assertThat(run.findings()).anyMatch(it -> it.is("abandoned"));
     }
 
     @Test

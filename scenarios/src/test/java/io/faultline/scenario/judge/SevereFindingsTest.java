@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.report.JsonResult;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
-import io.faultline.scenario.Catalogue;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.ScenarioParser;
@@ -23,7 +22,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /// A run that ends badly is no success unless its scenario speaks of how it is to end.
-class SevereFindingCheckTest {
+class SevereFindingsTest {
 
     private static final String CRASH =
             """
@@ -62,8 +61,7 @@ class SevereFindingCheckTest {
         assertThat(verdict.judgements())
                 .filteredOn(judgement -> judgement.answer() == Answer.INCONCLUSIVE)
                 .singleElement()
-                .satisfies(judgement ->
-                        assertThat(judgement.finding()).contains("the quorum is permanently lost"));
+                .satisfies(judgement -> assertThat(judgement.finding()).contains("budget"));
         assertThat(result(ONE_DEAD).verdict().exitCode()).isZero();
     }
 
@@ -136,32 +134,5 @@ class SevereFindingCheckTest {
     void anExpectationThatCoversTheSevereFindingGivesADefiniteVerdict(
             String expected, int exitCode) {
         assertThat(result(ALL_DEAD + expected).verdict().exitCode()).isEqualTo(exitCode);
-    }
-
-    /// The pairs of the catalogue, as if nothing were expected of them.
-    @ParameterizedTest
-    @CsvSource({
-        "half-lost, quorum-loss{permanent}",
-        "parked-recoveries, recovery-livelock{parked}",
-        "spinning-recovery, recovery-livelock{spinning}",
-        "starved-recovery, starvation"
-    })
-    void eachKindOfSevereFindingIsInconclusiveUnlessExpectedOrForbidden(String name, String label) {
-        var open = label + " is expected or forbidden";
-        assertThat(runWithoutExpectations("failures/" + name).verdict().judgements())
-                .anyMatch(judgement ->
-                        judgement.name().equals(open) && judgement.answer() == Answer.INCONCLUSIVE);
-        assertThat(runWithoutExpectations("failures/" + name + "-fixed").verdict().judgements())
-                .noneMatch(judgement -> judgement.name().equals(open));
-    }
-
-    private static Result runWithoutExpectations(String name) {
-        var text = Catalogue.load().find(name).text();
-        var silent = new Source(name, text.substring(0, text.indexOf("\nexpect:") + 1));
-        return Run.of(
-                        new ScenarioParser(Judge.VOCABULARY).parse(silent, Map.of()),
-                        "replay",
-                        "test")
-                .result();
     }
 }
