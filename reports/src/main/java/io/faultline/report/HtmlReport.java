@@ -166,6 +166,11 @@ public record HtmlReport() implements Report {
         } else {
             result.behind().ifPresent(behind -> found("Found:", behind.sentence(), result, html));
         }
+        for (var hint : result.verdict().hints()) {
+            html.write(
+                    "<p class=\"why\"><b>Hint:</b> %s. To fail on it, expect <code>%s</code></p>\n",
+                    times(result).in(hint.sentence()), hint.check());
+        }
         html.appendRaw("</div>\n<div class=\"tally\">");
         for (var counted : List.of(Answer.VIOLATED, Answer.INCONCLUSIVE, Answer.HELD)) {
             long count = verdict.count(counted);
@@ -237,12 +242,7 @@ public record HtmlReport() implements Report {
             judgements(held, result, html);
             html.appendRaw("</details>\n");
         }
-        for (var hint : result.verdict().hints()) {
-            html.write(
-                    "<p class=\"note\"><b>Hint:</b> %s. To fail on it, expect"
-                            + " <code>%s</code></p>\n",
-                    times(result).in(hint.sentence()), hint.check());
-        }
+
         for (var note : result.verdict().notes()) {
             html.write(
                     "<p class=\"note\"><b>%s:</b> %s.</p>\n",

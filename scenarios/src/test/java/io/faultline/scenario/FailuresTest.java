@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -171,7 +172,8 @@ class FailuresTest {
     @Tag("slow")
     void whatIsLeftOfAFailureIsSmall(String name) {
         var big = parse(name, Map.of());
-        var shrunk = Shrink.of(big, new LocalEngine(1), 1, () -> false).orElseThrow();
+        var shrunk =
+                Shrink.of(big, Optional.empty(), new LocalEngine(1), 1, () -> false).orElseThrow();
         assertThat(shrunk.signature()).isEqualTo(Signature.of(Run.of(big, "", "")));
         assertThat(shrunk.scenario().faults()).hasSizeBetween(1, 3);
         assertThat(shrunk.scenario().topology().partitions())

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
 /// Systems that reach each goal, and their neighbours that do not.
 class GoalsTest {
@@ -183,7 +184,9 @@ class GoalsTest {
                         .replace(
                                 "observe:",
                                 "  - { at: 3s, crash: { partitions: [P3] } }\nobserve:");
-        var shrunk = Shrink.of(parse(big), new LocalEngine(1), 1, () -> false).orElseThrow();
+        var shrunk =
+                Shrink.of(parse(big), Optional.empty(), new LocalEngine(1), 1, () -> false)
+                        .orElseThrow();
         assertThat(shrunk.signature().text()).isEqualTo("violated (liveness): eventually " + goal);
         assertThat(shrunk.scenario().faults()).hasSize(1);
         assertThat(shrunk.scenario().expect().eventually())

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -108,7 +109,9 @@ class HuntTest {
                         .findFirst();
         assertThat(found).isPresent();
 
-        var shrunk = Shrink.of(found.get(), new LocalEngine(1), 1, () -> false).orElseThrow();
+        var shrunk =
+                Shrink.of(found.get(), Optional.empty(), new LocalEngine(1), 1, () -> false)
+                        .orElseThrow();
         assertThat(shrunk.scenario().faults()).hasSizeLessThanOrEqualTo(3);
         assertThat(shrunk.scenario().topology().partitions())
                 .isLessThanOrEqualTo(Math.max(3, scenario.topology().partitions() / 2));

@@ -1,6 +1,5 @@
 package io.faultline.report.baseline;
 
-import io.faultline.model.history.Operation;
 import io.faultline.report.invariant.history.TimedCall;
 
 import java.util.List;
@@ -27,14 +26,5 @@ public final class Baseline {
         return early.isEmpty()
                 ? Latencies.of(calls.stream().filter(TimedCall::isSuccess).toList()).quantile(0.1)
                 : Latencies.of(early).median();
-    }
-
-    /// Whether a call failed or was slow. One that returns all data is never slow.
-    public boolean isBad(TimedCall call) {
-        return call.ending() == TimedCall.Ending.FAILED
-                || call.call().kind() != Operation.LIST
-                        && call.durationNanos()
-                                > latencyLimit
-                                        + 2 * growth * Math.max(0, call.fromNanos() - startNanos);
     }
 }

@@ -75,13 +75,6 @@ public record Finding(
         return Diagnosis.named(diagnosis).flatMap(kind -> kind.grave(this));
     }
 
-    /// What the system has come to, in a few words: `the quorum is lost for good
-    /// (quorum-loss{permanent} from 1.000s on)`.
-    public String inShort() {
-        var since = label() + " since " + from;
-        return grave().map(end -> end + " (" + since + ")").orElse(since);
-    }
-
     /// What happened, in plain words and without its subtype.
     public String summary() {
         return Diagnosis.named(diagnosis).map(kind -> kind.summary(this)).orElse(sentence);

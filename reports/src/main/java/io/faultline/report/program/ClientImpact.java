@@ -57,14 +57,15 @@ final class ClientImpact {
             return "availability " + Quantity.share((double) succeeded / calls);
         }
 
-        String describe() {
+        String describe(boolean isExtended) {
             return calls == 0
                     ? "no call ended after the first fault"
-                    : "%s (%s of %s since the first fault%s)"
+                    : "%s (%s of %s since the first fault%s%s)"
                             .formatted(
                                     inShort(),
                                     Quantity.count(succeeded),
                                     Quantity.count(calls, "call"),
+                                    isExtended ? " in the planned phases" : "",
                                     waiting == 0
                                             ? ""
                                             : ", " + Quantity.count(waiting) + " still waiting");
@@ -278,7 +279,9 @@ final class ClientImpact {
                                                         + Timestamps.formatInstant(it.from)
                                                         + " while no fault was active"))
                         .orElse("no outage");
-        return new ImpactTable(buildRows(), List.of(availability.describe() + "; " + longest));
+        return new ImpactTable(
+                buildRows(),
+                List.of(availability.describe(stated.end() != Long.MAX_VALUE) + "; " + longest));
     }
 
     private boolean isBlamedFor(InjectedFault fault, Outage outage) {

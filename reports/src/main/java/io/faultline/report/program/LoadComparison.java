@@ -4,6 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.history.AttemptSeries.Attempt;
 import io.faultline.model.history.DependencyTraffic;
+import io.faultline.model.history.Operation;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.baseline.AttemptsPerCall;
 import io.faultline.report.baseline.Baseline;
@@ -73,12 +74,22 @@ final class LoadComparison {
                         .filter(TimedCall::isRequest)
                         .dropWhile(it -> !it.isSuccess())
                         .toList();
-        var baseline =
-                new Baseline(calls, run.timeline().firstFaultNanos(), NOTICEABLE_LATENCY_NANOS);
-        var bad = calls.stream().skip(1).filter(baseline::isBad).toList();
+        long limit =
+                Math.max(
+                        NOTICEABLE_LATENCY_NANOS,
+                        Baseline.SLOW_LATENCY_FACTOR
+                                * Baseline.usualLatencyNanos(
+                                        calls, run.timeline().firstFaultNanos()));
+        var bad = calls.stream().skip(1).filter(it -> isBad(it, limit)).toList();
         return bad.size() < MIN_BAD_CALLS
                 ? Optional.empty()
                 : Optional.of(new LoadComparison(run, calls.getFirst().fromNanos(), bad).lines());
+    }
+
+    /// A call that returns all data is never slow.
+    private static boolean isBad(TimedCall call, long limit) {
+        return call.ending() == TimedCall.Ending.FAILED
+                || call.call().kind() != Operation.LIST && call.durationNanos() > limit;
     }
 
     private Lines lines() {

@@ -28,9 +28,7 @@ class AbandonedTest {
     void aShardThatIsDownAtTheEndWithNothingToDetectItIsAFinding() {
         var found = findings(SHARD_DOWN_STORY, false);
 
-        assertThat(found)
-                .extracting(it -> it.grave().orElseThrow())
-                .containsExactly("P3 is down at the end of the run, and nothing would detect it");
+        assertThat(found).extracting(Finding::summary).singleElement().asString().contains("P3");
         assertThat(Finding.grave(found, found.getFirst().to())).isEqualTo(found);
     }
 

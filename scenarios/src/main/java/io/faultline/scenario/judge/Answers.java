@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 
 /// What one host has answered, or one client or key has got, in order of time.
 ///
+/// @param subject a host, or words that follow `calls`
 /// @param host the one to excuse; empty for a key
 /// @param method the operation to excuse; empty for a host
 record Answers(String subject, String host, String method, List<Answers.One> all) {
@@ -78,11 +79,15 @@ record Answers(String subject, String host, String method, List<Answers.One> all
                                         : run.isRefusal(call) ? Kind.REFUSED : Kind.NONE);
                 of(
                                 byOwner.get(Owner.CLIENT),
-                                operation + " of " + call.client(),
+                                "of %s (%s)".formatted(call.client(), operation),
                                 call.client(),
                                 operation)
                         .add(one);
-                of(byOwner.get(Owner.KEY), operation + " of " + call.call().object(), "", operation)
+                of(
+                                byOwner.get(Owner.KEY),
+                                "on %s (%s)".formatted(call.call().object(), operation),
+                                "",
+                                operation)
                         .add(one);
             }
         }

@@ -6,7 +6,6 @@ import io.faultline.scenario.Symptom;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
@@ -105,29 +104,29 @@ record PendingAnswers(RecoveryCheck recovery) {
         if (suspects.size() <= usual) {
             return List.of();
         }
+        var share =
+                "%s of %s %s nothing else, against %s without faults"
+                        .formatted(
+                                Quantity.count(suspects.size()),
+                                Quantity.count(active.size(), Kind.name(owner)),
+                                owner == Answers.Owner.HOST ? "gave" : "got",
+                                usual);
         // Of several, one that has ever been served is the one that has changed.
-        var culprit =
-                Collections.min(
-                        suspects,
-                        Comparator.comparing(it -> !recovery.behaviour.hasServed(owner, it)));
-        var fate =
-                culprit.has(recovery.loadPeriod, it -> it == Answers.Kind.REFUSED)
-                        ? "were refused"
-                        : "failed";
-        return List.of(
-                pending(
-                        Symptom.REFUSALS,
-                        culprit,
-                        "the last %s %s %s %s; %s of %s %s nothing else, against %s without faults"
-                                .formatted(
-                                        Quantity.count(unserved(culprit), "call"),
-                                        owner == Answers.Owner.HOST ? "to" : "that were a",
-                                        culprit.subject(),
-                                        fate,
-                                        Quantity.count(suspects.size()),
-                                        Quantity.count(active.size(), Kind.name(owner)),
-                                        owner == Answers.Owner.HOST ? "gave" : "got",
-                                        usual)));
+        return suspects.stream()
+                .sorted(Comparator.comparing(it -> !recovery.behaviour.hasServed(owner, it)))
+                .map(it -> pending(Symptom.REFUSALS, it, describe(owner, it) + "; " + share))
+                .toList();
+    }
+
+    private String describe(Answers.Owner owner, Answers answers) {
+        return "the last %s %s%s %s"
+                .formatted(
+                        Quantity.count(unserved(answers), "call"),
+                        owner == Answers.Owner.HOST ? "to " : "",
+                        answers.subject(),
+                        answers.has(recovery.loadPeriod, it -> it == Answers.Kind.REFUSED)
+                                ? "were refused"
+                                : "failed");
     }
 
     private Pending pending(Symptom symptom, Answers answers, String description) {

@@ -182,7 +182,12 @@ final class ProgramJudge extends HostJudge {
 
     @Override
     Judgement withoutExpectations() {
-        return nothingExpected("programs", "a custom invariant, goal or observation under expect");
+        return nothingExpected(
+                "programs",
+                scenario.clients().isPresent()
+                        ? "a check of what the clients write, such as at-least-once under"
+                                + " expect.always"
+                        : "a custom invariant, goal or observation under expect");
     }
 
     @Override

@@ -16,6 +16,8 @@ import io.faultline.scenario.Symptom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Puts the outcome of a [RecoveryCheck] into words. What is pending makes a run inconclusive
 /// instead of violated if the run did not test the deadline.
@@ -27,7 +29,9 @@ public record RecoveryResult(RecoveryCheck recovery) {
     Optional<Judgement> judge(boolean isDecided) {
         var run = recovery.run;
         if (run.startupFailure().isPresent()
-                || recovery.pending.isEmpty() && !run.expectations().checksProgress()) {
+                || (recovery.pending.isEmpty()
+                        ? !run.expectations().checksProgress()
+                        : !run.isComplete())) {
             return Optional.empty();
         }
         var result =
@@ -87,13 +91,14 @@ public record RecoveryResult(RecoveryCheck recovery) {
                 .about(it.host().isEmpty() ? List.of() : List.of(it.host()));
     }
 
-    private static String remedyFor(Pending it) {
+    private String remedyFor(Pending it) {
         var excuse =
-                "expect recovered: { except: [{ symptom: %s%s%s }] }"
-                        .formatted(
-                                Kind.name(it.symptom()),
-                                it.host().isEmpty() ? "" : ", host: " + it.host(),
-                                it.method().isEmpty() ? "" : ", method: " + it.method());
+                recovery.pending.stream()
+                        .map(Pending::symptom)
+                        .distinct()
+                        .filter(other -> other != Symptom.CHANGED_WORK)
+                        .map(this::excuseFor)
+                        .collect(Collectors.joining(", ", "expect recovered: { except: [", "] }"));
         return switch (it.symptom()) {
             case CHANGED_WORK -> "see expect.recovered.work";
             case LATE_WRITES -> "if that is correct, raise expect.recovered.inTime";
@@ -101,6 +106,30 @@ public record RecoveryResult(RecoveryCheck recovery) {
                     "if some calls may fail, set a threshold on error.rate, or " + excuse;
             default -> "if that is correct, " + excuse;
         };
+    }
+
+    /// The narrowest that covers all that is pending with a symptom.
+    private String excuseFor(Symptom symptom) {
+        var all = recovery.pending.stream().filter(it -> it.symptom() == symptom).toList();
+        var host = shared(all, Pending::host);
+        return "{ symptom: %s%s%s }"
+                .formatted(
+                        Kind.name(symptom),
+                        setting(
+                                "host",
+                                host.isEmpty()
+                                        ? shared(all, it -> recovery.run.groupOf(it.host()))
+                                        : host),
+                        setting("method", shared(all, Pending::method)));
+    }
+
+    /// Empty if they differ.
+    private static String shared(List<Pending> all, Function<Pending, String> part) {
+        return all.stream().map(part).distinct().count() == 1 ? part.apply(all.getFirst()) : "";
+    }
+
+    private static String setting(String key, String value) {
+        return value.isEmpty() ? "" : ", %s: %s".formatted(key, value);
     }
 
     /// The clients whose calls still fail at the deadline.

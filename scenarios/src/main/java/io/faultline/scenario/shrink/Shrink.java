@@ -138,16 +138,11 @@ public final class Shrink {
 
     /// Shrinks a scenario whose run is not clean. An interrupt ends it with the best result so far.
     ///
+    /// @param check one of the violated checks; by default the first, which is about safety if any
+    ///   is
     /// @param over asked before each run whether it is time to end
     /// @param jobs how many changes are tried at once; that makes no difference to the result
     /// @return nothing if the scenario is clean, or not even its own run could be made
-    public static Optional<Shrunk> of(
-            Scenario scenario, LocalEngine engine, int jobs, BooleanSupplier over) {
-        return of(scenario, Optional.empty(), engine, jobs, over);
-    }
-
-    /// The same for one of the violated checks; by default the first, which is about safety if any
-    /// is.
     public static Optional<Shrunk> of(
             Scenario scenario,
             Optional<String> check,

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Real programs show what is said of them.
@@ -119,6 +120,7 @@ class KnownDefectsTest {
         var shrunk =
                 Shrink.of(
                                 scenario.withSeed(defect.seed()),
+                                Optional.empty(),
                                 new LocalEngine(2),
                                 2,
                                 () -> runs.incrementAndGet() > 30)

@@ -97,9 +97,10 @@ class ClientVerdictsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UNAVAILABLE_FOR_WRITES, 3", "REJECTS_WRITES, 3", "READ_ONLY_FOR_A_WHILE, 0"})
+    @CsvSource({"UNAVAILABLE_FOR_WRITES, 3", "REJECTS_WRITES, 0", "READ_ONLY_FOR_A_WHILE, 0"})
     @Tag("extended")
-    void aServiceMustAcceptWritesAgainAfterTheLastFault(Behaviour behaviour, int exitCode) {
+    void writesMustBeAnsweredAgainAndARefusalWithoutFaultsIsAnAnswer(
+            Behaviour behaviour, int exitCode) {
         var run =
                 runItemOperations(
                         behaviour,
@@ -125,7 +126,7 @@ class ClientVerdictsTest {
                         "keys: 1, rate: 50/s, write: { put: /value, body: $id }, read: { get:"
                                 + " /value }",
                         "linearizable",
-                        SHORT_PHASES);
+                        SHORT_PHASES + "thresholds: { error.rate: [<50%] }");
 
         assertResult(run, 0, "HELD");
         assertThat(run.result().clientHistory().calls())

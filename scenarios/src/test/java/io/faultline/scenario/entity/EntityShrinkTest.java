@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /// Shrinking keeps the faults that a failure of entities needs, and no others.
 @Tag("extended")
@@ -56,7 +57,8 @@ class EntityShrinkTest {
     }
 
     private static Shrink.Shrunk shrink(Scenario scenario) {
-        return Shrink.of(scenario, new LocalEngine(1), 1, () -> false).orElseThrow();
+        return Shrink.of(scenario, Optional.empty(), new LocalEngine(1), 1, () -> false)
+                .orElseThrow();
     }
 
     @ParameterizedTest

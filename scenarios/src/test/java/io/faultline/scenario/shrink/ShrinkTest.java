@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.tools.ToolProvider;
@@ -145,7 +146,9 @@ class ShrinkTest {
     @Tag("slow")
     @Tag("commands")
     void itDoesNotMatterHowManyChangesAreTriedAtOnce() {
-        var three = Shrink.of(big(), new LocalEngine(3), 3, () -> false).orElseThrow();
+        var three =
+                Shrink.of(big(), Optional.empty(), new LocalEngine(3), 3, () -> false)
+                        .orElseThrow();
         assertThat(three.yaml()).isEqualTo(ofBig.yaml());
         assertThat(three.runs()).isEqualTo(ofBig.runs());
     }
@@ -155,7 +158,12 @@ class ShrinkTest {
         for (int limit : List.of(0, 1, 5, 12)) {
             var tried = new AtomicInteger();
             var shrunk =
-                    Shrink.of(big(), new LocalEngine(1), 1, () -> tried.incrementAndGet() > limit)
+                    Shrink.of(
+                                    big(),
+                                    Optional.empty(),
+                                    new LocalEngine(1),
+                                    1,
+                                    () -> tried.incrementAndGet() > limit)
                             .orElseThrow();
             assertThat(shrunk.complete()).isFalse();
             assertThat(shrunk.runs()).isEqualTo(limit + 1);
@@ -167,7 +175,8 @@ class ShrinkTest {
     @Test
     void aCleanScenarioIsNotShrunk() {
         var clean = parse(BIG.replace("suspect: 1730ms", "suspect: 6s"));
-        assertThat(Shrink.of(clean, new LocalEngine(1), 1, () -> false)).isEmpty();
+        assertThat(Shrink.of(clean, Optional.empty(), new LocalEngine(1), 1, () -> false))
+                .isEmpty();
     }
 
     /// Chance has the nodes chosen, and strikes four times; one node and one time will do.
@@ -328,7 +337,8 @@ class ShrinkTest {
     }
 
     private static Shrink.Shrunk shrink(Scenario scenario) {
-        return Shrink.of(scenario, new LocalEngine(1), 1, () -> false).orElseThrow();
+        return Shrink.of(scenario, Optional.empty(), new LocalEngine(1), 1, () -> false)
+                .orElseThrow();
     }
 
     private static Scenario big() {
