@@ -9,6 +9,6 @@ programs:
       - "call 2: read x"
       - "call 2 returned 1"
       - "call 3: write x 2"
-      - "sleep 99000"
+      - "sleep 999000"
 phases: { chaos: 40s }
 expect: { always: [linearizable] }

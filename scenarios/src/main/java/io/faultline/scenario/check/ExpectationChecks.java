@@ -61,7 +61,8 @@ final class ExpectationChecks extends ScenarioValidator {
         checkNamesKnown();
         checkMessagesRecorded();
         bindings.at("expect.progress", OptionalLimit.class)
-                .ifPresent(it -> requireHosts(it.place(), "progress"));
+                .filter(it -> it.value().equals(OptionalLimit.OFF))
+                .ifPresent(it -> requireHosts(it.place(), "progress: off"));
     }
 
     private void checkNamesKnown() {

@@ -106,18 +106,20 @@ final class PendingCalls {
                         > deadline.inTime();
         boolean isBad =
                 call.isUnfinished()
-                        ? isWaitedFor(call) && (isLate || call.fromNanos() < recovery.period.from())
+                        ? isWaitedFor(call)
+                                && (isLate
+                                        || call.call().endIndex().isEmpty()
+                                                && call.fromNanos() < recovery.period.from())
                         : isLate || call.ending() == Ending.FAILED && !run.isRefusal(call);
         return isBad && !mayBlock(call);
     }
 
     /// A program that reports its own calls may have given one up without a word.
     private boolean isWaitedFor(TimedCall open) {
-        return open.call().endIndex().isEmpty()
-                && (run.scenario().entities().isPresent()
-                        || open.call().isHttp()
-                        || declared.contains(open.client())
-                        || open.equals(lastCalls.get(open.client())));
+        return run.scenario().entities().isPresent()
+                || open.call().isHttp()
+                || declared.contains(open.client())
+                || open.equals(lastCalls.get(open.client()));
     }
 
     /// A queue may be empty, and a lock may be held.

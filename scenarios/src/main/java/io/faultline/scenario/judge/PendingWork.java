@@ -1,17 +1,23 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.report.diagnosis.Awaiting;
 import io.faultline.scenario.Symptom;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /// The work that is rarer or more frequent in the final period than `expect.recovered.work` states.
 final class PendingWork {
 
     private PendingWork() {}
 
+    /// A rate covers the stated phases, so the run does not wait for it alone.
     static List<Pending> in(RecoveryCheck recovery) {
+        boolean isDue =
+                recovery.pending.isEmpty()
+                        && Set.of(Awaiting.NOTHING).containsAll(recovery.awaiting());
         var pending = new ArrayList<Pending>();
         for (var stated : recovery.deadline.stated().work()) {
             var period = recovery.behaviour.loadedPart(recovery.loadPeriod);
@@ -44,7 +50,7 @@ final class PendingWork {
                                 stated.of(),
                                 description,
                                 recovery.loadPeriod,
-                                recovery.moreLoad,
+                                isDue ? Awaiting.NOTHING : recovery.moreLoad,
                                 OptionalInt.empty()));
             }
         }

@@ -9,6 +9,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.TestEnded;
 import io.faultline.report.Result;
+import io.faultline.report.metric.StatedTime;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.InlineRuns;
@@ -91,8 +92,8 @@ class ClientProgramsTest {
         "broken, load, 3",
         "broken, lenient, 3",
         "refusing, test, 1",
-        "refusing, load, 2",
-        "refusing, lenient, 2",
+        "refusing, load, 3",
+        "refusing, lenient, 3",
         "flaky, load, 3"
     })
     void theCallsDecideWhatTheExitCodeDoesNotShow(String server, String client, int exitCode) {
@@ -164,14 +165,15 @@ class ClientProgramsTest {
     void theCountsOfCallsAreThoseOfTheClient(String client) {
         var result = run("slow-to-recover", client, KILL);
 
+        var stated = StatedTime.in(result.trace());
         var statuses =
-                result.trace()
-                        .all(Printed.class)
-                        .map(Printed::line)
+                result.trace().stream()
+                        .filter(it -> it.what() instanceof Printed && stated.contains(it.time()))
+                        .map(it -> ((Printed) it.what()).line())
                         .filter(it -> it.startsWith("status"))
                         .toList();
         long succeeded = statuses.stream().filter("status 201"::equals).count();
-        assertThat(statuses).contains("status 201", "status 503", "status none");
+        assertThat(statuses).contains("status 201", "status none");
         assertThat(InlineRuns.metricStatistic(result, "requests.answered", Statistic.Plain.VALUE))
                 .isEqualTo(succeeded);
         assertThat(InlineRuns.metricStatistic(result, "requests.failed", Statistic.Plain.VALUE))

@@ -59,13 +59,17 @@ class StalledModelTest {
                           recovery: { strategy: { kind: restore, checkpoints: { interval: 1m, duration: 10s, timeout: %s, tolerated: 1000 } } }
                         phases: { chaos: 10m }
                         faults: [{ at: 30s, slow-disk: { nodes: [n1], factor: 3 } }]
-                        expect: { recovered: { period: 5m, work: [{ of: checkpoint-written, atLeast: 0.005/s }] } }
+                        expect: { recovered: { period: 5m, work: [{ of: checkpoint-written, atLeast: 0.06/s }] } }
                         """,
                         timeout);
 
-        assertThat(result.verdict().exitCode())
-                .as("%s", result.verdict())
-                .isEqualTo(isBroken ? 3 : 0);
+        assertThat(
+                        result.verdict()
+                                .byUrgency()
+                                .getFirst()
+                                .finding()
+                                .startsWith("checkpoint-written ran at"))
+                .isEqualTo(isBroken);
     }
 
     @ParameterizedTest
