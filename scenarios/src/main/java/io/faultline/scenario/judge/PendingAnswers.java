@@ -26,14 +26,9 @@ record PendingAnswers(RecoveryCheck recovery) {
         for (var host : all.get(Answers.Owner.HOST).values()) {
             long errors = streak(host, it -> it == Answers.Kind.ERROR);
             if (errors > 0) {
-                pending.add(
-                        pending(
-                                Symptom.ERRORS,
-                                host,
-                                "%s answered its last %s with errors"
-                                        .formatted(
-                                                host.subject(),
-                                                Quantity.count(errors, "request"))));
+                var last =
+                        host.subject() + " answered its last " + Quantity.count(errors, "request");
+                pending.add(pending(Symptom.ERRORS, host, last + " with errors"));
             }
         }
         if (!recovery.run.harmfulTimeline().faults().isEmpty()) {
@@ -82,24 +77,15 @@ record PendingAnswers(RecoveryCheck recovery) {
                                 suspects.stream(),
                                 all.stream().filter(it -> it.isServedIn(recovery.loadPeriod)))
                         .toList();
-        if (suspects.size()
-                <= recovery.behaviour.mostUnserved(
-                        owner,
-                        active,
-                        recovery.behaviour.beforeFaults(),
-                        recovery.loadPeriod.length(),
-                        false)) {
+        long length = recovery.loadPeriod.length();
+        var own = recovery.behaviour;
+        if (suspects.size() <= own.mostUnserved(owner, active, own.beforeFaults(), length, false)) {
             return List.of();
         }
+        boolean countsIdle = owner != Answers.Owner.KEY;
         var control = recovery.run.control().get();
         int usual =
-                control.map(it ->
-                                it.mostUnserved(
-                                        owner,
-                                        active,
-                                        it.load(),
-                                        recovery.loadPeriod.length(),
-                                        owner != Answers.Owner.KEY))
+                control.map(it -> it.mostUnserved(owner, active, it.load(), length, countsIdle))
                         .orElse(0);
         if (suspects.size() <= usual) {
             return List.of();

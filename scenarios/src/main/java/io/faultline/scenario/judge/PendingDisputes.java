@@ -90,12 +90,8 @@ final class PendingDisputes {
                         it -> !faults.areNone() || !separations.hasExcluded(it, new NodeId(node)));
             }
             if (!peers.isEmpty()) {
-                found.add(
-                        "%s is still excluded by %s"
-                                .formatted(
-                                        node,
-                                        Observability.formatHostList(
-                                                peers.stream().map(NodeId::name).toList())));
+                var names = peers.stream().map(NodeId::name).toList();
+                found.add(node + " is still excluded by " + Observability.formatHostList(names));
             }
         });
         return found;

@@ -106,16 +106,13 @@ final class PendingHosts {
         if (!status.isRunning()) {
             int code = status.exitCode().orElseThrow();
             boolean restarts = run.scenario().system().restartsProgramOn(host, code);
-            return !isUnwanted(life)
-                    ? Optional.empty()
-                    : down(
-                            host,
-                            restarts
-                                    ? keepsExiting(life)
-                                    : "exited at %s with code %s, and nothing restarts it"
-                                            .formatted(new SimTime(life.to()), code),
-                            restarts ? Awaiting.TIME : Awaiting.NOTHING,
-                            life.exit());
+            if (!isUnwanted(life)) {
+                return Optional.empty();
+            }
+            var exit = "exited at %s with code %s".formatted(new SimTime(life.to()), code);
+            return restarts
+                    ? down(host, keepsExiting(life), Awaiting.TIME, life.exit())
+                    : down(host, exit + ", and nothing restarts it", Awaiting.NOTHING, life.exit());
         }
         if (status.hang().isPresent()) {
             return down(host, "hangs: no thread can run again", Awaiting.NOTHING, -1);
@@ -144,15 +141,9 @@ final class PendingHosts {
     }
 
     private Optional<Pending> down(String host, String what, Awaiting awaiting, int entry) {
+        var witness = entry < 0 ? OptionalInt.empty() : OptionalInt.of(entry);
         return Optional.of(
-                new Pending(
-                        Symptom.DOWN,
-                        host,
-                        "",
-                        host + " " + what,
-                        period,
-                        awaiting,
-                        entry < 0 ? OptionalInt.empty() : OptionalInt.of(entry)));
+                new Pending(Symptom.DOWN, host, "", host + " " + what, period, awaiting, witness));
     }
 
     private boolean acceptsExits() {
@@ -193,30 +184,18 @@ final class PendingHosts {
     List<Pending> wrongBeliefs() {
         var beliefs = history.beliefs();
         var pending = new ArrayList<Pending>();
-        beliefs.wronglyFailedAt(period.to())
-                .forEach((host, believer) ->
-                        pending.add(
-                                new Pending(
-                                        Symptom.WRONG_BELIEF,
-                                        host,
-                                        "%s is up, but still declared failed by %s"
-                                                .formatted(host, believer),
-                                        period)));
-        for (var change : beliefs.changes().reversed()) {
-            if (change.time() >= period.from()
-                    && change.isDeclaration()
-                    && !beliefs.wasOut(
-                            change.host(), recovery.deadline.calmSince(), change.time())) {
+        for (var it : beliefs.wronglyFailedAt(period.to()).entrySet()) {
+            pending.add(
+                    wrongBelief(
+                            it.getKey(), "is up, but still declared failed by " + it.getValue()));
+        }
+        for (var it : beliefs.changes().reversed()) {
+            if (it.time() >= period.from()
+                    && it.isDeclaration()
+                    && !beliefs.wasOut(it.host(), recovery.deadline.calmSince(), it.time())) {
+                var declaration = it.believer() + " at " + new SimTime(it.time());
                 pending.add(
-                        new Pending(
-                                Symptom.WRONG_BELIEF,
-                                change.host(),
-                                "%s was up, but declared failed by %s at %s"
-                                        .formatted(
-                                                change.host(),
-                                                change.believer(),
-                                                new SimTime(change.time())),
-                                period));
+                        wrongBelief(it.host(), "was up, but declared failed by " + declaration));
             }
         }
         pending.removeIf(it -> recovery.lasting.keepOut(it.host()));
@@ -224,6 +203,10 @@ final class PendingHosts {
             pending.add(new Pending(Symptom.WRONG_BELIEF, "", "no entity has a quorum", period));
         }
         return pending;
+    }
+
+    private Pending wrongBelief(String host, String what) {
+        return new Pending(Symptom.WRONG_BELIEF, host, host + " " + what, period);
     }
 
     /// The rolling restarts that wait for a node. One that has an end stops there.
@@ -237,21 +220,17 @@ final class PendingHosts {
             }
         }
         var pending = new ArrayList<Pending>();
-        for (var progress : latest.values()) {
-            if (!progress.awaited().isEmpty()) {
-                var rest =
-                        progress.remaining() == 0
-                                ? ""
-                                : ", with %s still to restart"
-                                        .formatted(Quantity.count(progress.remaining(), "node"));
-                pending.add(
-                        new Pending(
-                                Symptom.UNFINISHED_DEPLOYMENT,
-                                progress.awaited(),
-                                "the deployment stopped at %s, which is not ready%s"
-                                        .formatted(progress.awaited(), rest),
-                                recovery.period));
+        latest.values().removeIf(it -> it.awaited().isEmpty());
+        for (var it : latest.values()) {
+            var text = "the deployment stopped at %s, which is not ready".formatted(it.awaited());
+            if (it.remaining() > 0) {
+                text +=
+                        ", with %s still to restart"
+                                .formatted(Quantity.count(it.remaining(), "node"));
             }
+            pending.add(
+                    new Pending(
+                            Symptom.UNFINISHED_DEPLOYMENT, it.awaited(), text, recovery.period));
         }
         return pending;
     }

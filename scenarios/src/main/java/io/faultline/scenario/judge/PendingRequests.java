@@ -104,26 +104,16 @@ final class PendingRequests {
         }
         unserved.entrySet()
                 .removeIf(it -> it.getValue() < Answers.STREAK || served.contains(it.getKey()));
+        var state = "not answering requests in time";
         var pending =
-                new ArrayList<>(
-                        PendingShards.each(
-                                recovery,
-                                Symptom.FAILED_CALLS,
-                                hanging,
-                                "not answering requests in time"));
+                new ArrayList<>(PendingShards.each(recovery, Symptom.FAILED_CALLS, hanging, state));
         pending.addAll(
                 PendingShards.each(
                         recovery, Symptom.REFUSALS, unserved.keySet(), "failing every request"));
         if (failures > ThresholdCheck.allowedErrorRate(recovery.run.scenario()) * count) {
-            pending.add(
-                    new Pending(
-                            Symptom.FAILED_CALLS,
-                            "",
-                            "%s of the last %s failed"
-                                    .formatted(
-                                            Quantity.count(failures),
-                                            Quantity.count(count, "request")),
-                            period));
+            var share =
+                    Quantity.count(failures) + " of the last " + Quantity.count(count, "request");
+            pending.add(new Pending(Symptom.FAILED_CALLS, "", share + " failed", period));
         }
         return pending;
     }

@@ -90,12 +90,8 @@ final class PendingShards {
         pending.addAll(
                 each(recovery, Symptom.WRONG_BELIEF, failed, "up, but still declared failed"));
         if (down.isEmpty() && failed.isEmpty()) {
-            pending.addAll(
-                    each(
-                            recovery,
-                            Symptom.DOWN,
-                            unservedShards(),
-                            "unavailable, and no other shard has taken over"));
+            var state = "unavailable, and no other shard has taken over";
+            pending.addAll(each(recovery, Symptom.DOWN, unservedShards(), state));
         }
         if (course.has(ElectionObserved.class)) {
             // A leader that takes its turn by a rule, not by votes, needs no majority of followers.
@@ -133,16 +129,11 @@ final class PendingShards {
             RecoveryCheck recovery, Symptom symptom, Collection<PartitionId> all, String state) {
         var shards = new TreeSet<>(all);
         shards.removeIf(it -> recovery.isExcused(symptom, it.toString(), ""));
-        return shards.isEmpty()
-                ? List.of()
-                : List.of(
-                        new Pending(
-                                symptom,
-                                shards.first().toString(),
-                                Ranks.inWords(shards)
-                                        + (shards.size() == 1 ? " is " : " are ")
-                                        + state,
-                                recovery.period));
+        if (shards.isEmpty()) {
+            return List.of();
+        }
+        var text = Ranks.inWords(shards) + (shards.size() == 1 ? " is " : " are ") + state;
+        return List.of(new Pending(symptom, shards.first().toString(), text, recovery.period));
     }
 
     /// Those whose data no shard serves. A fault accounts for its target only until the system

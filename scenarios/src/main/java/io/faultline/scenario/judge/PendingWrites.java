@@ -22,50 +22,36 @@ record PendingWrites(RecoveryCheck recovery) {
                     isOpenLoop(visibility) || recovery.deadline.stated().inTime().isPresent();
             var period = isUnderLoad ? recovery.loadPeriod : recovery.period;
             var late = lateWrites(visibility, period);
-            if (!late.isEmpty()) {
-                var description =
-                        "%s of %s did not appear%s in time, one for at least %s"
-                                .formatted(
-                                        Quantity.count(late.size(), "write"),
-                                        visibility.client(),
-                                        visibility.isCopy() ? " in its copy" : "",
-                                        Quantity.time(
-                                                late.stream()
-                                                        .mapToLong(Write::minDelayNanos)
-                                                        .max()
-                                                        .orElseThrow()));
-                boolean needsLoad =
-                        isUnderLoad
-                                && (late.getLast().isSeen()
-                                        || recovery.period.to()
-                                                <= recovery.run
-                                                        .scenario()
-                                                        .phases()
-                                                        .parts()
-                                                        .verify()
-                                                        .nanos());
-                pending.add(
-                        new Pending(
-                                Symptom.LATE_WRITES,
-                                visibility.client(),
-                                "",
-                                description,
-                                period,
-                                needsLoad ? Awaiting.LOAD : Awaiting.TIME,
-                                OptionalInt.of(late.getLast().call().invocationIndex())));
+            if (late.isEmpty()) {
+                continue;
             }
+            long verifyStart = recovery.run.scenario().phases().parts().verify().nanos();
+            boolean needsLoad =
+                    isUnderLoad && (late.getLast().isSeen() || recovery.period.to() <= verifyStart);
+            pending.add(
+                    new Pending(
+                            Symptom.LATE_WRITES,
+                            visibility.client(),
+                            "",
+                            describe(visibility, late),
+                            period,
+                            needsLoad ? Awaiting.LOAD : Awaiting.TIME,
+                            OptionalInt.of(late.getLast().call().invocationIndex())));
         }
         return pending;
     }
 
+    private static String describe(WriteVisibility visibility, List<Write> late) {
+        long longest = late.stream().mapToLong(Write::minDelayNanos).max().orElseThrow();
+        var writes = Quantity.count(late.size(), "write") + " of " + visibility.client();
+        return "%s did not appear%s in time, one for at least %s"
+                .formatted(
+                        writes, visibility.isCopy() ? " in its copy" : "", Quantity.time(longest));
+    }
+
     private boolean isOpenLoop(WriteVisibility visibility) {
-        return recovery.run
-                .scenario()
-                .clients()
-                .orElseThrow()
-                .clients()
-                .get(visibility.client())
-                .isOpenLoop();
+        var clients = recovery.run.scenario().clients().orElseThrow().clients();
+        return clients.get(visibility.client()).isOpenLoop();
     }
 
     /// A write that a fault may have lost, and that later ones have overtaken, is for the checks of
