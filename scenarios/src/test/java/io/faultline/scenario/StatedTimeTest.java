@@ -86,8 +86,8 @@ class StatedTimeTest {
 
         assertThat(summary)
                 .containsPattern(
-                        "availability 1?\\d\\.\\d+ % \\(\\d+ of \\d+ calls since the first fault,"
-                                + " \\d+ still waiting");
+                        "availability 1?\\d\\.\\d+ % \\(\\d+ of \\d+ calls since the first fault in"
+                                + " the planned phases, \\d+ still waiting");
     }
 
     @Test

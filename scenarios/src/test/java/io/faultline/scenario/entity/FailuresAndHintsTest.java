@@ -144,6 +144,7 @@ class FailuresAndHintsTest {
                         "2 × violated (liveness): " + QUORUM_LOSS,
                         "no majority",
                         "seeds:     1..2");
+        assertThat(read("a/runs.ndjson")).contains("\"violations\":[");
         assertThat(read("a/shrunk/seed-1/shrunk.yaml")).contains("neverGoesBack");
         assertThat(read("a/shrunk/seed-1-2/shrunk.yaml")).contains(QUORUM_LOSS);
     }
@@ -214,6 +215,9 @@ class FailuresAndHintsTest {
                         "seed 1: ",
                         CHECK);
         assertThat(read("a/summary.html")).contains(HINT, CHECK);
+        for (var file : List.of("a/runs.ndjson", "a/summary.json")) {
+            assertThat(read(file)).contains("\"hints\"", "\"safetyOnly\"");
+        }
         assertThat(read("a/summary.json")).contains(HINT, CHECK).isEqualTo(read("b/summary.json"));
     }
 

@@ -118,6 +118,11 @@ class FormatsTest {
         documented.stream().filter("servers[].*"::equals).forEach(found::add);
         // Only a search that was cut short has this; FirstFailureReportsTest checks it.
         documented.stream().filter("uncounted[].*"::equals).forEach(found::add);
+        // Only a search with hints or several violations has these; FailuresAndHintsTest checks
+        // them.
+        documented.stream()
+                .filter(List.of("violations[].*", "hints[].*", "safetyOnly")::contains)
+                .forEach(found::add);
         assertThat(found).containsExactlyInAnyOrderElementsOf(documented);
     }
 
