@@ -1,16 +1,18 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.client.RefusedException;
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
+import io.faultline.model.entity.NodeEntity;
+import io.faultline.model.entity.Quorum;
 
-import java.time.*;
-import java.util.*;
+import java.util.Collections;
 
 class Abd {
     record Version(long number, String value) implements Comparable<Version> {
+        @Override
         public int compareTo(Version o) {
             return number != o.number ? Long.compare(number, o.number) : value.compareTo(o.value);
         }
@@ -25,7 +27,9 @@ class Abd {
         }
 
         public Version get() throws RefusedException {
-            if (fenced) throw new RefusedException("not a member");
+            if (fenced) {
+                throw new RefusedException("not a member");
+            }
             return disk().get("v", new Version(0, ""));
         }
 
@@ -56,13 +60,15 @@ class Abd {
             while (true) {
                 sleep(random(ofMillis(50), ofMillis(250)));
                 var value = uniqueId();
-                if (random().nextBoolean()) invoke(READ, "x", () -> store(newest()));
-                else
+                if (random().nextBoolean()) {
+                    invoke(READ, "x", () -> store(newest()));
+                } else {
                     invoke(
                             WRITE,
                             "x",
                             value,
                             () -> store(new Version(newest().number() + 1, value)));
+                }
             }
         }
     }

@@ -1,13 +1,16 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 
 import io.faultline.client.RefusedException;
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
 
-import java.time.*;
-import java.util.*;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 
 class Autoscale {
     @Entity
@@ -26,7 +29,9 @@ class Autoscale {
     @Entity
     static class Balancer extends NodeEntity {
         private final Map<Worker, Duration> heard = new TreeMap<>();
-        private int size = disk().get("size", 2), calls, next;
+        private int size = disk().get("size", 2);
+        private int calls;
+        private int next;
 
         @Invariant
         static boolean keepsTwo(Balancer balancer) {
@@ -44,12 +49,15 @@ class Autoscale {
                         size = wanted > size ? wanted : Math.max(wanted, size - 1);
                         disk().put("size", size);
                         disk().sync();
-                        for (var worker : workers)
+                        for (var worker : workers) {
                             if (worker.index() >= 2) {
-                                if (worker.index() < size) startNode(worker);
-                                else if (worker.index() > size || wanted == size)
+                                if (worker.index() < size) {
+                                    startNode(worker);
+                                } else if (worker.index() > size || wanted == size) {
                                     after(ofMillis(500), () -> stopNode(worker));
+                                }
                             }
+                        }
                     });
         }
 
@@ -65,7 +73,9 @@ class Autoscale {
                                     w.index() < size
                                             && uptime().minus(heard.get(w)).toMillis() < 800)
                             .toList();
-            if (live.isEmpty()) throw new RefusedException("no worker");
+            if (live.isEmpty()) {
+                throw new RefusedException("no worker");
+            }
             return live.get(next++ % live.size()).read(key);
         }
     }

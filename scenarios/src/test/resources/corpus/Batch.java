@@ -1,12 +1,13 @@
-import static io.faultline.model.history.Operation.*;
-
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
+import io.faultline.model.entity.CallTimeoutException;
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
 
-import java.time.*;
-import java.util.*;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 
 class Batch {
     @Entity
@@ -25,7 +26,9 @@ class Batch {
         public int take() {
             boolean open = false;
             for (int i = 0; i < TASKS; i++) {
-                if (disk().get("done" + i, false)) continue;
+                if (disk().get("done" + i, false)) {
+                    continue;
+                }
                 open = true;
                 if (!leased.containsKey(i) || uptime().compareTo(leased.get(i)) > 0) {
                     leased.put(i, uptime().plusSeconds(2));
@@ -51,7 +54,9 @@ class Batch {
             while (true) {
                 try {
                     int task = master.take();
-                    if (task == -2) return;
+                    if (task == -2) {
+                        return;
+                    }
                     if (task == -1) {
                         sleep(ofMillis(500));
                         continue;

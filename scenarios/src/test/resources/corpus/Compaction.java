@@ -1,12 +1,11 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ZERO;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
-
-import java.time.*;
-import java.util.*;
+import io.faultline.model.entity.NodeEntity;
 
 class Compaction {
     @Entity
@@ -20,8 +19,9 @@ class Compaction {
         public String write(String key, String value) {
             disk().put(key, value);
             disk().sync();
-            if (++writes % 60 == 0)
-                after(ZERO, () -> work(ofMillis(1500))); // a compaction blocks it
+            if (++writes % 60 == 0) {
+                after(ZERO, () -> work(ofMillis(1500)));
+            } // a compaction blocks it
             return value;
         }
     }
@@ -35,8 +35,11 @@ class Compaction {
                 String key = "x";
                 var server = all(Store.class).getFirst();
                 var value = uniqueId();
-                if (random().nextBoolean()) invoke(READ, key, () -> server.read(key));
-                else invoke(WRITE, key, value, () -> server.write(key, value));
+                if (random().nextBoolean()) {
+                    invoke(READ, key, () -> server.read(key));
+                } else {
+                    invoke(WRITE, key, value, () -> server.write(key, value));
+                }
             }
         }
     }

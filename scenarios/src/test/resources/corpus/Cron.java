@@ -1,12 +1,12 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
-
-import java.time.*;
-import java.util.*;
+import io.faultline.model.entity.CallTimeoutException;
+import io.faultline.model.entity.NodeEntity;
 
 class Cron {
     @Entity
@@ -52,8 +52,11 @@ class Cron {
                 String key = "k" + random().nextInt(40);
                 var server = all(Store.class).getFirst();
                 var value = uniqueId();
-                if (random().nextBoolean()) invoke(READ, key, () -> server.read(key));
-                else invoke(WRITE, key, value, () -> server.write(key, value));
+                if (random().nextBoolean()) {
+                    invoke(READ, key, () -> server.read(key));
+                } else {
+                    invoke(WRITE, key, value, () -> server.write(key, value));
+                }
             }
         }
     }

@@ -1,12 +1,8 @@
-import static io.faultline.model.history.Operation.*;
-
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
-
-import java.time.*;
-import java.util.*;
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
 
 class Deadlock {
     @Entity
@@ -14,13 +10,17 @@ class Deadlock {
         private String holder = "";
 
         public boolean lock(String who) {
-            if (!await(ofMillis(800), () -> holder.isEmpty() || holder.equals(who))) return false;
+            if (!await(ofMillis(800), () -> holder.isEmpty() || holder.equals(who))) {
+                return false;
+            }
             holder = who;
             return true;
         }
 
         public boolean unlock(String who) {
-            if (holder.equals(who)) holder = "";
+            if (holder.equals(who)) {
+                holder = "";
+            }
             return true;
         }
 
@@ -45,10 +45,14 @@ class Deadlock {
             var locks = reversed ? all(Mutex.class).reversed() : all(Mutex.class);
             while (true) {
                 for (var lock : locks) {
-                    while (!lock.lock(name())) log("waiting");
+                    while (!lock.lock(name())) {
+                        log("waiting");
+                    }
                     work(ofMillis(50));
                 }
-                for (var lock : locks) lock.unlock(name());
+                for (var lock : locks) {
+                    lock.unlock(name());
+                }
                 sleep(random(ofMillis(10), ofMillis(100)));
             }
         }

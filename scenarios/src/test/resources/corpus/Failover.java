@@ -1,12 +1,14 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
+import io.faultline.model.entity.CallPolicy;
+import io.faultline.model.entity.NodeEntity;
 
-import java.time.*;
-import java.util.*;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 class Failover {
     @Entity

@@ -1,13 +1,12 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.client.RefusedException;
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
-
-import java.time.*;
-import java.util.*;
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
 
 class Followers {
     @Entity
@@ -31,8 +30,12 @@ class Followers {
         }
 
         private void check() throws RefusedException {
-            if (index() % 3 != 0) throw new RefusedException("follower");
-            if (broken) throw new RefusedException("still loading");
+            if (index() % 3 != 0) {
+                throw new RefusedException("follower");
+            }
+            if (broken) {
+                throw new RefusedException("still loading");
+            }
         }
 
         public String read(String key) throws RefusedException {
@@ -54,14 +57,16 @@ class Followers {
         protected void start() {
             while (true) {
                 sleep(random(ofMillis(50), ofMillis(250)));
-                int n = random().nextInt(1_000_000), first = random().nextInt(3);
+                int n = random().nextInt(1_000_000);
+                int first = random().nextInt(3);
                 for (int i = 0; i < 3; i++) { // tries the replicas of the key's group in turn
                     var server = all(Shard.class).get(n % 8 * 3 + (first + i) % 3);
                     var value = uniqueId();
                     if (random().nextBoolean()
                             ? invoke(READ, "k" + n, () -> server.read("k" + n))
-                            : invoke(WRITE, "k" + n, value, () -> server.write("k" + n, value)))
+                            : invoke(WRITE, "k" + n, value, () -> server.write("k" + n, value))) {
                         break;
+                    }
                 }
             }
         }

@@ -1,13 +1,16 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ZERO;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 
 import io.faultline.client.RefusedException;
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
+import io.faultline.model.entity.CallTimeoutException;
+import io.faultline.model.entity.NodeEntity;
 
-import java.time.*;
-import java.util.*;
+import java.time.Duration;
 
 class Handover {
     @Entity
@@ -16,8 +19,9 @@ class Handover {
         private Duration until = ofSeconds(3); // a restart extends the lease
 
         public boolean acquire(String who) {
-            if (!holder.isEmpty() && !holder.equals(who) && uptime().compareTo(until) < 0)
+            if (!holder.isEmpty() && !holder.equals(who) && uptime().compareTo(until) < 0) {
                 return false;
+            }
             until = uptime().plusSeconds(3);
             if (!holder.equals(who)) {
                 holder = who;
@@ -53,7 +57,8 @@ class Handover {
     @Entity
     static class Node extends NodeEntity {
         private final boolean bug;
-        private Duration valid = ZERO, since = ZERO;
+        private Duration valid = ZERO;
+        private Duration since = ZERO;
 
         Node(boolean bug) {
             this.bug = bug;
@@ -67,10 +72,14 @@ class Handover {
                 var asked = uptime();
                 try {
                     if (locks.acquire(name())) {
-                        if (!is("leader")) since = asked;
+                        if (!is("leader")) {
+                            since = asked;
+                        }
                         valid = asked.plusSeconds(2);
                         become("leader");
-                    } else become("standby");
+                    } else {
+                        become("standby");
+                    }
                     if (is("leader")
                             && uptime().minus(since).toSeconds() >= 8) { // hands over voluntarily
                         become("standby");
@@ -78,7 +87,9 @@ class Handover {
                         sleep(ofSeconds(2));
                     }
                 } catch (CallTimeoutException e) {
-                    if (uptime().compareTo(valid) > 0) become("standby");
+                    if (uptime().compareTo(valid) > 0) {
+                        become("standby");
+                    }
                     if (bug) {
                         become("standby");
                         return;
@@ -89,8 +100,9 @@ class Handover {
         }
 
         private Store store() throws RefusedException {
-            if (!is("leader") || uptime().compareTo(valid) > 0)
+            if (!is("leader") || uptime().compareTo(valid) > 0) {
                 throw new RefusedException("not the leader");
+            }
             return all(Store.class).getFirst();
         }
 
@@ -118,7 +130,9 @@ class Handover {
                         random().nextBoolean()
                                 ? invoke(READ, "x", () -> node.read("x"))
                                 : invoke(WRITE, "x", value, () -> node.write("x", value));
-                if (!ok) target = (target + 1) % nodes.size();
+                if (!ok) {
+                    target = (target + 1) % nodes.size();
+                }
             }
         }
     }

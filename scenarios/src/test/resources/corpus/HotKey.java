@@ -1,12 +1,10 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
-
-import java.time.*;
-import java.util.*;
+import io.faultline.model.entity.NodeEntity;
 
 class HotKey {
     @Entity
@@ -24,13 +22,17 @@ class HotKey {
         }
 
         public String read(String key) throws java.io.IOException {
-            if (broken) throw new java.io.IOException("stale lock file");
+            if (broken) {
+                throw new java.io.IOException("stale lock file");
+            }
             work(ofMillis(5));
             return disk().get(key, "");
         }
 
         public String write(String key, String value) throws java.io.IOException {
-            if (broken) throw new java.io.IOException("stale lock file");
+            if (broken) {
+                throw new java.io.IOException("stale lock file");
+            }
             work(ofMillis(10));
             disk().put(key, value);
             disk().sync();
@@ -47,8 +49,11 @@ class HotKey {
                 String key = random().nextInt(10) < 8 ? "k0" : "k" + random().nextInt(40);
                 var server = all(Shard.class).get(Math.floorMod(key.hashCode(), 8));
                 var value = uniqueId();
-                if (random().nextBoolean()) invoke(READ, key, () -> server.read(key));
-                else invoke(WRITE, key, value, () -> server.write(key, value));
+                if (random().nextBoolean()) {
+                    invoke(READ, key, () -> server.read(key));
+                } else {
+                    invoke(WRITE, key, value, () -> server.write(key, value));
+                }
             }
         }
     }

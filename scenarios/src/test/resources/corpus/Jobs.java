@@ -1,12 +1,16 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.ADD;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
+import io.faultline.model.entity.CallTimeoutException;
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
 
-import java.time.*;
-import java.util.*;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
 class Jobs {
     @Entity
@@ -26,9 +30,10 @@ class Jobs {
 
         public Optional<String> receive() {
             for (var key : disk().keys("j")) {
-                if (hidden.containsKey(key) && uptime().compareTo(hidden.get(key)) < 0) continue;
-                hidden.put(key, uptime().plusSeconds(5));
-                return Optional.of(key);
+                if (!hidden.containsKey(key) || uptime().compareTo(hidden.get(key)) >= 0) {
+                    hidden.put(key, uptime().plusSeconds(5));
+                    return Optional.of(key);
+                }
             }
             return Optional.empty();
         }
@@ -59,7 +64,9 @@ class Jobs {
                         sleep(ofMillis(200));
                         continue;
                     }
-                    if (bug && job.get().startsWith("jpoison")) exit("cannot parse the job");
+                    if (bug && job.get().startsWith("jpoison")) {
+                        exit("cannot parse the job");
+                    }
                     work(random(ofMillis(20), ofMillis(100)));
                     broker.ack(job.get());
                 } catch (CallTimeoutException e) {

@@ -1,13 +1,11 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.client.RefusedException;
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
-
-import java.time.*;
-import java.util.*;
+import io.faultline.model.entity.NodeEntity;
 
 class Limiter {
     @Entity
@@ -28,7 +26,9 @@ class Limiter {
         private void admit() throws RefusedException {
             tokens = Math.min(50, tokens + (clock() - last) / 100.0);
             last = clock();
-            if (tokens < 1) throw new RefusedException("429");
+            if (tokens < 1) {
+                throw new RefusedException("429");
+            }
             tokens--;
         }
 
@@ -54,8 +54,11 @@ class Limiter {
                 String key = "x";
                 var server = all(Api.class).getFirst();
                 var value = uniqueId();
-                if (random().nextBoolean()) invoke(READ, key, () -> server.read(key));
-                else invoke(WRITE, key, value, () -> server.write(key, value));
+                if (random().nextBoolean()) {
+                    invoke(READ, key, () -> server.read(key));
+                } else {
+                    invoke(WRITE, key, value, () -> server.write(key, value));
+                }
             }
         }
     }

@@ -1,12 +1,10 @@
-import static io.faultline.model.history.Operation.*;
-
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
-
-import java.time.*;
-import java.util.*;
+import io.faultline.model.entity.CallTimeoutException;
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
 
 class LongPoll {
     @Entity
@@ -47,7 +45,9 @@ class LongPoll {
                 try {
                     seen = withTimeout(ofSeconds(12), () -> config.poll(seen));
                 } catch (CallTimeoutException e) {
-                    if (bug) return;
+                    if (bug) {
+                        return;
+                    }
                     sleep(ofMillis(500));
                 }
             }

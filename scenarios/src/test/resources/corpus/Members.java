@@ -1,12 +1,10 @@
-import static io.faultline.model.history.Operation.*;
-
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
-
-import java.time.*;
-import java.util.*;
+import io.faultline.model.entity.FailureDetector;
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
 
 class Members {
     @Entity
@@ -15,7 +13,9 @@ class Members {
                 FailureDetector.timeout(this, others(Member.class), ofSeconds(1), ofSeconds(2));
 
         Member(boolean bug) {
-            if (!bug) detector.readmit();
+            if (!bug) {
+                detector.readmit();
+            }
             detector.quorum(2);
         }
 

@@ -1,12 +1,11 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
-
-import java.time.*;
-import java.util.*;
+import io.faultline.model.entity.CallTimeoutException;
+import io.faultline.model.entity.NodeEntity;
 
 class Migration {
     @Entity
@@ -24,7 +23,9 @@ class Migration {
         /// Rewrites one batch of rows; false once all are rewritten.
         public boolean backfill() {
             int done = disk().get("batches", 0);
-            if (done == 100) return false;
+            if (done == 100) {
+                return false;
+            }
             work(ofMillis(10));
             disk().put("batches", done + 1);
             disk().sync();
@@ -38,7 +39,9 @@ class Migration {
         protected void start() {
             while (true) {
                 try {
-                    if (!all(Db.class).getFirst().backfill()) return;
+                    if (!all(Db.class).getFirst().backfill()) {
+                        return;
+                    }
                 } catch (CallTimeoutException e) {
                     log("again");
                 }
@@ -56,8 +59,11 @@ class Migration {
                 String key = "x";
                 var server = all(Db.class).getFirst();
                 var value = uniqueId();
-                if (random().nextBoolean()) invoke(READ, key, () -> server.read(key));
-                else invoke(WRITE, key, value, () -> server.write(key, value));
+                if (random().nextBoolean()) {
+                    invoke(READ, key, () -> server.read(key));
+                } else {
+                    invoke(WRITE, key, value, () -> server.write(key, value));
+                }
             }
         }
     }

@@ -1,13 +1,15 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 
 import io.faultline.client.RefusedException;
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
-
-import java.time.*;
-import java.util.*;
+import io.faultline.model.entity.CallPolicy;
+import io.faultline.model.entity.CallTimeoutException;
+import io.faultline.model.entity.NodeEntity;
+import io.faultline.model.entity.PeerCall;
 
 class Pool {
     @Entity
@@ -36,14 +38,18 @@ class Pool {
 
         private String withConnection(PeerCall<Store, String, RuntimeException> call)
                 throws RefusedException {
-            if (!await(ofSeconds(2), () -> free > 0)) throw new RefusedException("pool exhausted");
+            if (!await(ofSeconds(2), () -> free > 0)) {
+                throw new RefusedException("pool exhausted");
+            }
             free--;
             try {
                 var result = policy.call(all(Store.class).getFirst(), call);
                 free++;
                 return result;
             } catch (CallTimeoutException e) {
-                if (!bug) free++;
+                if (!bug) {
+                    free++;
+                }
                 throw e;
             }
         }
@@ -66,8 +72,11 @@ class Pool {
                 String key = "x";
                 var server = all(Api.class).get(random().nextInt(2));
                 var value = uniqueId();
-                if (random().nextBoolean()) invoke(READ, key, () -> server.read(key));
-                else invoke(WRITE, key, value, () -> server.write(key, value));
+                if (random().nextBoolean()) {
+                    invoke(READ, key, () -> server.read(key));
+                } else {
+                    invoke(WRITE, key, value, () -> server.write(key, value));
+                }
             }
         }
     }

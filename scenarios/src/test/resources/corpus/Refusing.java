@@ -1,13 +1,12 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.client.RefusedException;
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
-
-import java.time.*;
-import java.util.*;
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
 
 class Refusing {
     @Entity
@@ -31,7 +30,9 @@ class Refusing {
         }
 
         private void check() throws RefusedException {
-            if (broken) throw new RefusedException("still loading");
+            if (broken) {
+                throw new RefusedException("still loading");
+            }
         }
 
         public String read(String key) throws RefusedException {
@@ -56,8 +57,11 @@ class Refusing {
                 String key = "k" + random().nextInt(1_000_000);
                 var server = all(Shard.class).get(Math.floorMod(key.hashCode(), 16));
                 var value = uniqueId();
-                if (random().nextBoolean()) invoke(READ, key, () -> server.read(key));
-                else invoke(WRITE, key, value, () -> server.write(key, value));
+                if (random().nextBoolean()) {
+                    invoke(READ, key, () -> server.read(key));
+                } else {
+                    invoke(WRITE, key, value, () -> server.write(key, value));
+                }
             }
         }
     }

@@ -1,10 +1,11 @@
 import static io.faultline.model.history.Operation.WRITE;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
+import io.faultline.model.entity.FailureDetector;
+import io.faultline.model.entity.NodeEntity;
 
 import java.time.Duration;
-import java.util.*;
+import java.util.List;
 
 /// A router sends each key to its shard. With `failover`, it moves the keys of a failed shard to
 /// the next one.
@@ -42,7 +43,9 @@ class Sharded {
                     failover
                             && tries < shards.size()
                             && !detector.isLive(shards.get(key % shards.size()));
-                    tries++) key++;
+                    tries++) {
+                key++;
+            }
             return shards.get(key % shards.size()).write(value);
         }
     }

@@ -1,13 +1,16 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.READ;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ZERO;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 
 import io.faultline.client.RefusedException;
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
+import io.faultline.model.entity.CallTimeoutException;
+import io.faultline.model.entity.NodeEntity;
 
-import java.time.*;
-import java.util.*;
+import java.time.Duration;
 
 class Standby {
     @Entity
@@ -16,8 +19,9 @@ class Standby {
         private Duration until = ofSeconds(3); // a restart extends the lease
 
         public boolean acquire(String who) {
-            if (!holder.isEmpty() && !holder.equals(who) && uptime().compareTo(until) < 0)
+            if (!holder.isEmpty() && !holder.equals(who) && uptime().compareTo(until) < 0) {
                 return false;
+            }
             until = uptime().plusSeconds(3);
             if (!holder.equals(who)) {
                 holder = who;
@@ -53,7 +57,8 @@ class Standby {
     @Entity
     static class Node extends NodeEntity {
         private final boolean bug;
-        private Duration valid = ZERO, since = ZERO;
+        private Duration valid = ZERO;
+        private Duration since = ZERO;
 
         Node(boolean bug) {
             this.bug = bug;
@@ -67,12 +72,18 @@ class Standby {
                 var asked = uptime();
                 try {
                     if (locks.acquire(name())) {
-                        if (!is("leader")) since = asked;
+                        if (!is("leader")) {
+                            since = asked;
+                        }
                         valid = asked.plusSeconds(2);
                         become("leader");
-                    } else become("standby");
+                    } else {
+                        become("standby");
+                    }
                 } catch (CallTimeoutException e) {
-                    if (uptime().compareTo(valid) > 0) become("standby");
+                    if (uptime().compareTo(valid) > 0) {
+                        become("standby");
+                    }
                     if (bug) {
                         become("standby");
                         return;
@@ -83,8 +94,9 @@ class Standby {
         }
 
         private Store store() throws RefusedException {
-            if (!is("leader") || uptime().compareTo(valid) > 0)
+            if (!is("leader") || uptime().compareTo(valid) > 0) {
                 throw new RefusedException("not the leader");
+            }
             return all(Store.class).getFirst();
         }
 
@@ -112,7 +124,9 @@ class Standby {
                         random().nextBoolean()
                                 ? invoke(READ, "x", () -> node.read("x"))
                                 : invoke(WRITE, "x", value, () -> node.write("x", value));
-                if (!ok) target = (target + 1) % nodes.size();
+                if (!ok) {
+                    target = (target + 1) % nodes.size();
+                }
             }
         }
     }

@@ -1,12 +1,15 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.ADD;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
+import io.faultline.model.entity.CallTimeoutException;
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
 
-import java.time.*;
-import java.util.*;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Optional;
 
 class Stealing {
     @Entity
@@ -28,8 +31,11 @@ class Stealing {
                 }
                 try {
                     var job = peers.get(random().nextInt(peers.size())).steal();
-                    if (job.isPresent()) queue.add(job.get());
-                    else await(ofMillis(200), () -> !queue.isEmpty());
+                    if (job.isPresent()) {
+                        queue.add(job.get());
+                    } else {
+                        await(ofMillis(200), () -> !queue.isEmpty());
+                    }
                 } catch (CallTimeoutException e) {
                     log("no answer");
                 }

@@ -1,12 +1,13 @@
-import static io.faultline.model.history.Operation.*;
-
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
+import io.faultline.model.entity.NodeTimer;
 
-import java.time.*;
-import java.util.*;
+import java.time.Duration;
+import java.util.List;
 
 class Trickle {
     @Entity
@@ -23,11 +24,12 @@ class Trickle {
         @Override
         protected void start() {
             schedule();
-            if (index() == 0)
+            if (index() == 0) {
                 for (int v = version + 1; v <= 12; v++) {
                     sleep(ofSeconds(1));
                     adopt(v);
                 }
+            }
         }
 
         private void schedule() {
@@ -36,7 +38,9 @@ class Trickle {
                             random(interval.dividedBy(2), interval),
                             () -> {
                                 others(Peer.class).forEach(peer -> peer.announce(version));
-                                if (interval.toSeconds() < 4) interval = interval.multipliedBy(2);
+                                if (interval.toSeconds() < 4) {
+                                    interval = interval.multipliedBy(2);
+                                }
                                 schedule();
                             });
         }
@@ -57,8 +61,11 @@ class Trickle {
         }
 
         public void announce(int v) {
-            if (v > version) adopt(v);
-            else if (v < version) reset();
+            if (v > version) {
+                adopt(v);
+            } else if (v < version) {
+                reset();
+            }
         }
     }
 }

@@ -1,13 +1,16 @@
-import static io.faultline.model.history.Operation.*;
+import static io.faultline.model.history.Operation.WRITE;
 
-import static java.time.Duration.*;
+import static java.time.Duration.ofMillis;
 
 import io.faultline.client.RefusedException;
 import io.faultline.kernel.entity.Entity;
-import io.faultline.model.entity.*;
+import io.faultline.model.entity.CallTimeoutException;
+import io.faultline.model.entity.Invariant;
+import io.faultline.model.entity.NodeEntity;
 
-import java.time.*;
-import java.util.*;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 class TwoPhase {
     enum Outcome {
@@ -26,25 +29,32 @@ class TwoPhase {
 
         @Override
         protected void start() {
-            if (!bug)
+            if (!bug) {
                 every(
                         ofMillis(500),
                         () -> {
                             for (var lock : List.copyOf(disk().keys("lock"))) {
                                 String tx = disk().get(lock, "");
-                                if (tx.isEmpty()) continue;
+                                if (tx.isEmpty()) {
+                                    continue;
+                                }
                                 try {
                                     if (all(Coordinator.class).getFirst().outcome(tx)
-                                            != Outcome.PENDING) finish(tx, lock.substring(4));
+                                            != Outcome.PENDING) {
+                                        finish(tx, lock.substring(4));
+                                    }
                                 } catch (CallTimeoutException e) {
                                     return;
                                 }
                             }
                         });
+            }
         }
 
         public boolean prepare(String tx, String key) {
-            if (!disk().get("lock" + key, "").isEmpty()) return false;
+            if (!disk().get("lock" + key, "").isEmpty()) {
+                return false;
+            }
             disk().put("lock" + key, tx);
             disk().sync();
             return true;
@@ -75,7 +85,9 @@ class TwoPhase {
             open.add(tx);
             boolean yes = true;
             try {
-                for (var part : all(Part.class)) yes = yes && part.prepare(tx, key);
+                for (var part : all(Part.class)) {
+                    yes = yes && part.prepare(tx, key);
+                }
             } catch (CallTimeoutException e) {
                 yes = false;
             }
@@ -85,7 +97,9 @@ class TwoPhase {
             }
             open.remove(tx);
             all(Part.class).forEach(part -> part.finish(tx, key));
-            if (!yes) throw new RefusedException("conflict");
+            if (!yes) {
+                throw new RefusedException("conflict");
+            }
             return tx;
         }
     }
