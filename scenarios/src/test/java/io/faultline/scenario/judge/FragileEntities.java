@@ -26,6 +26,7 @@ final class FragileEntities {
     enum Defect {
         NONE,
         FAILING,
+        HALF_FAILING,
         HANGING,
         EXITING
     }
@@ -36,6 +37,7 @@ final class FragileEntities {
         private final Defect defect;
         private Duration lastRequest = Duration.ZERO;
         private boolean isDisturbed;
+        private int requests;
 
         Server(Defect defect) {
             this.defect = defect;
@@ -56,7 +58,10 @@ final class FragileEntities {
         public String write(String value) {
             isDisturbed |= uptime().minus(lastRequest).compareTo(DISTURBANCE) >= 0;
             lastRequest = uptime();
-            if (isDisturbed && defect == Defect.FAILING) {
+            boolean fails =
+                    defect == Defect.FAILING
+                            || defect == Defect.HALF_FAILING && ++requests % 2 == 0;
+            if (isDisturbed && fails) {
                 throw new CallTimeoutException("no connection");
             }
             if (isDisturbed && defect == Defect.HANGING) {

@@ -252,6 +252,11 @@ class MetamorphicVerdictsTest {
                                         example.diagnosis.isEmpty()
                                                 ? "recovery-livelock"
                                                 : example.diagnosis);
+        if (example.system.contains("discarding")) {
+            // Only relief shows this overload, and three minutes of backlog would not drain in
+            // time.
+            text = text.replace("expect: { ", "expect: { progress: 30s, ");
+        }
         if (changes.contains(Change.OTHER_NAMES)) {
             text = text.replace("web", "api").replace("users", "visitors").replace("node1", "zulu");
         }
