@@ -5,7 +5,6 @@ import io.faultline.scenario.client.ClientServers;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.client.DeclaredClient;
 import io.faultline.scenario.client.DriverClassPath;
-import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
@@ -73,7 +72,7 @@ final class BuildStage {
                                 .ifPresent(it ->
                                         problems.add(
                                                 locations.nearestPosition(settingPath(code)), it)));
-        scenario.clients().map(Clients::byName).orElse(Map.of()).forEach(this::checkPrivateHeaders);
+        scenario.clients().map(Clients::byName).orElse(Map.of()).forEach(this::checkPrivateTexts);
         buildProjects(given, progress);
         failWithAllThatIsMissing(given, scenario);
         var completed = given.withDefaultMainClasses();
@@ -175,9 +174,8 @@ final class BuildStage {
                 });
     }
 
-    private void checkPrivateHeaders(String name, DeclaredClient client) {
-        var texts = client.allHeaders().flatMap(it -> it.values().stream()).map(Literal::text);
-        PrivateValues.describeMissing(texts)
+    private void checkPrivateTexts(String name, DeclaredClient client) {
+        PrivateValues.describeMissing(client.privateTexts())
                 .ifPresent(it -> problems.add(locations.nearestPosition("clients." + name), it));
     }
 

@@ -20,7 +20,6 @@ import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.disk.ProgramDisk;
 import io.faultline.model.runtime.health.HealthProber;
-import io.faultline.model.runtime.health.LastProbe;
 import io.faultline.model.runtime.launch.StartDate;
 import io.faultline.model.runtime.net.NameService;
 import io.faultline.model.runtime.net.NetworkStack;
@@ -107,11 +106,6 @@ abstract class HostedProcess extends Guest {
         @Override
         public void onHealthy() {
             releaseDependents();
-        }
-
-        @Override
-        public void onProbe(LastProbe result) {
-            annotateStart(result);
         }
 
         @Override

@@ -181,8 +181,13 @@ final class HttpTransport implements Transport {
                                         URLEncoder.encode(it, StandardCharsets.UTF_8)
                                                 .replace("+", "%20"));
         var target = server + ":" + settings.requiredText("port") + path;
+        // The log has the references.
+        var revealed = target;
+        for (var it : request.section("private").values().entrySet()) {
+            revealed = revealed.replace(it.getKey(), it.getValue());
+        }
         return sendFollowingRedirects(
-                buildRequest(target, request, values),
+                buildRequest(revealed, request, values),
                 request.requiredText("method") + " " + target,
                 request,
                 values);
@@ -217,7 +222,8 @@ final class HttpTransport implements Transport {
             var next =
                     HttpRequest.newBuilder(sent, (_, _) -> true).uri(redirect.orElseThrow().to());
             sent = (step == Step.GET ? next.GET() : next).build();
-            account = "%s, redirected to %s,".formatted(what, sent.uri());
+            var place = request.hasSection("private") ? "another address" : sent.uri();
+            account = "%s, redirected to %s,".formatted(what, place);
         }
         throw RequestException.rejected(
                 "%s was redirected more than %s times".formatted(what, MAX_REDIRECTS));

@@ -287,6 +287,10 @@ public final class ClientProcess {
                 .ifPresent(target -> {
                     addArguments(name + ".method", target.getKey());
                     addArguments(name + ".path", target.getValue());
+                    PrivateValues.referencesIn(target.getValue())
+                            .forEach(it ->
+                                    addArguments(
+                                            name + ".private." + it, PrivateValues.reveal(it)));
                 });
         request.topic().ifPresent(topic -> addArguments(name + ".topic", topic));
         request.query().ifPresent(query -> addArguments(name + ".query", query));
@@ -308,7 +312,8 @@ public final class ClientProcess {
                         addArguments(
                                 name + ".headers." + header, PrivateValues.reveal(value.text())));
         request.json().ifPresent(json -> addArguments(name + ".json", json.text()));
-        request.body().ifPresent(body -> addArguments(name + ".body", body));
+        request.body()
+                .ifPresent(body -> addArguments(name + ".body", PrivateValues.revealWithin(body)));
         request.ok().ifPresent(path -> addArguments(name + ".ok", path));
         request.pageParameter()
                 .ifPresent(parameter -> addArguments(name + ".pageParameter", parameter));

@@ -7,6 +7,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.workload.Arrivals;
 import io.faultline.model.workload.RateChange;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.program.PrivateValues;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -230,12 +231,27 @@ public record DeclaredClient(
                 .anyMatch(RequestTemplate.HOST_HEADER::equalsIgnoreCase);
     }
 
-    /// The headers of its service, and those of each request.
-    public Stream<Map<String, Literal>> allHeaders() {
+    /// The values of its headers, and the references in its paths and bodies.
+    public Stream<String> privateTexts() {
+        var texts =
+                allRequests()
+                        .flatMap(it ->
+                                Stream.concat(
+                                        it.httpMethodAndPath().map(Map.Entry::getValue).stream(),
+                                        it.body().stream()));
+        return Stream.concat(
+                allHeaders().flatMap(it -> it.values().stream()).map(Literal::text),
+                texts.flatMap(PrivateValues::referencesIn));
+    }
+
+    private Stream<RequestTemplate> allRequests() {
+        return Stream.concat(setup.stream(), requestsByOperation().values().stream());
+    }
+
+    private Stream<Map<String, Literal>> allHeaders() {
         return Stream.concat(
                 http.map(HttpService::headers).stream(),
-                Stream.concat(setup.stream(), requestsByOperation().values().stream())
-                        .map(RequestTemplate::headers));
+                allRequests().map(RequestTemplate::headers));
     }
 
     /// The longest timeout of its attempts.

@@ -141,7 +141,12 @@ public final class PrivateSources {
 
     private static Mapping mapReferences(Mapping tree, UnaryOperator<Scalar> change) {
         return (Mapping)
-                tree.mapScalars(it -> PrivateValues.isReference(it.text()) ? change.apply(it) : it);
+                tree.mapScalars(scalar -> {
+                    var text =
+                            PrivateValues.replaceWithin(
+                                    scalar.text(), it -> change.apply(scalar.withText(it)).text());
+                    return text.equals(scalar.text()) ? scalar : scalar.withText(text);
+                });
     }
 
     private static Reference referenceOf(Scalar scalar) {

@@ -12,6 +12,7 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.DriverClassPath;
 import io.faultline.scenario.judge.StartupFailure;
+import io.faultline.scenario.program.PrivateValues;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.toolchain.Libraries;
 
@@ -138,9 +139,9 @@ public final class Survey {
                             "method",
                             request.method(),
                             "path",
-                            request.pathAndQuery(),
+                            PrivateValues.revealWithin(request.pathAndQuery()),
                             "body",
-                            request.body());
+                            PrivateValues.revealWithin(request.body()));
             Stream.of(target.headers(), request.headers())
                     .forEach(
                             it -> it.forEach((name, value) -> values.put("header." + name, value)));

@@ -26,12 +26,38 @@ record UserRequest(
 
     private static final String ID = SampleRequest.ID_PLACEHOLDER;
     private static final String COOKIE = "Cookie";
-    private static final Pattern CREDENTIAL_HEADER =
-            Pattern.compile("(?i)auth|cookie|token|secret|password|api-?key");
+    private static final Pattern CREDENTIAL_NAME =
+            Pattern.compile("(?i:auth(?!or\\b)|cookie|token|secret|password|api[-_]?key)");
+
+    /// The name and the value of a text in JSON, or of a parameter.
+    private static final Pattern FIELD =
+            Pattern.compile(
+                    "\"([\\w-]+)\"\\s*:\\s*\"((?:[^\"\\\\]|\\\\.)++)|(?<![^&])([\\w-]+)=([^&]+)");
+
     private static final int MAX_FIELDS = 8;
 
     /// A request with `$id` in one of its fields.
     record Variant(String field, UserRequest request) {}
+
+    UserRequest {
+        query = concealFields(query);
+        body = concealFields(body);
+    }
+
+    private static String concealFields(String text) {
+        return FIELD.matcher(text)
+                .replaceAll(field -> {
+                    int name = field.group(1) == null ? 3 : 1;
+                    var value = field.group(name + 1);
+                    if (!CREDENTIAL_NAME.matcher(field.group(name)).find()
+                            || value.contains(ID)
+                            || PrivateValues.isReference(value)) {
+                        return "$0";
+                    }
+                    return text.substring(field.start(), field.start(name + 1))
+                            + PrivateValues.conceal(variableOf(field.group(name)), value);
+                });
+    }
 
     boolean isWrite() {
         return !method.equals("GET");
@@ -137,14 +163,13 @@ record UserRequest(
 
     /// The environment variables from which a scenario gets its credentials without the cache.
     List<String> credentialVariables() {
-        return headers.keySet().stream()
-                .filter(this::isCredential)
-                .map(UserRequest::variableOf)
+        return PrivateValues.referencesIn(settings().toString())
+                .map(it -> it.substring(it.lastIndexOf(':') + 1))
                 .toList();
     }
 
     private boolean isCredential(String header) {
-        return CREDENTIAL_HEADER.matcher(header).find() && !headers.get(header).contains(ID);
+        return CREDENTIAL_NAME.matcher(header).find() && !headers.get(header).contains(ID);
     }
 
     private static String variableOf(String header) {

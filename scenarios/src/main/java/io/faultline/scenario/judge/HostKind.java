@@ -19,6 +19,7 @@ import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
 import io.faultline.model.observation.ProgramObserved.FeatureRefused;
+import io.faultline.model.observation.ProgramObserved.HealthProbed;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
@@ -69,6 +70,7 @@ enum HostKind {
                     ProcessCrashed.class,
                     ProgramHealthy.class,
                     ProgramUnhealthy.class,
+                    HealthProbed.class,
                     Printed.class,
                     AntithesisOutput.class,
                     UnsupportedFeature.class,

@@ -1,15 +1,14 @@
 package io.faultline.scenario.judge;
 
-import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.entity.EntityActivity;
 import io.faultline.model.fault.RestartProgress;
 import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.ProgramObserved.HealthProbed;
 import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
 import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
-import io.faultline.model.runtime.health.LastProbe;
 import io.faultline.report.diagnosis.Awaiting;
 import io.faultline.report.diagnosis.ProgramHistory;
 import io.faultline.report.text.Quantity;
@@ -49,19 +48,16 @@ final class PendingHosts {
         history = run.history().programs().orElseThrow();
         timeline = run.timeline();
         period = recovery.period;
-        for (var entry : run.trace().only(ProgramHealthy.class, ProgramUnhealthy.class)) {
-            troubles.put(
-                    entry.actor(),
-                    entry.what() instanceof ProgramUnhealthy(var reason)
-                            ? "is unhealthy: " + reason
-                            : null);
-        }
-        for (var probe : Annotation.in(run.trace(), LastProbe.class)) {
-            probe.value()
-                    .failure()
-                    .ifPresent(it ->
-                            troubles.putIfAbsent(
-                                    probe.entry().actor(), "fails its health check: " + it));
+        for (var entry :
+                run.trace()
+                        .only(ProgramHealthy.class, ProgramUnhealthy.class, HealthProbed.class)) {
+            switch (entry.what()) {
+                case ProgramUnhealthy(var reason) ->
+                        troubles.put(entry.actor(), "is unhealthy: " + reason);
+                case HealthProbed(var failure) when !failure.isEmpty() ->
+                        troubles.putIfAbsent(entry.actor(), "fails its health check: " + failure);
+                default -> troubles.remove(entry.actor());
+            }
         }
         for (var entry : run.trace().only(ProcessCrashed.class)) {
             if (entry.time().nanos() >= period.from() && !acceptsExits() && !run.expects(entry)) {

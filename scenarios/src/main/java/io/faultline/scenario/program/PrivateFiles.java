@@ -101,8 +101,16 @@ public final class PrivateFiles {
                 || isPrivate(source.get());
     }
 
-    /// Whether a private file is a script, a bundle or the like, rather than one of settings.
-    public static boolean isCode(Path file) {
+    /// Leaves out the scripts, bundles and the like in ignored directories, as a build writes them.
+    public static List<Path> exceptBuiltCode(Collection<Path> files) throws IOException {
+        var directories = files.stream().filter(PrivateFiles::isCode).map(Path::getParent);
+        var ignored = IgnoredFiles.among(directories.distinct().toList());
+        return files.stream()
+                .filter(it -> !isCode(it) || !ignored.contains(it.getParent()))
+                .toList();
+    }
+
+    private static boolean isCode(Path file) {
         return CODE_NAME.matcher(file.getFileName().toString()).matches()
                 && !hasCredentialName(file);
     }

@@ -19,6 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +33,9 @@ public final class PrivateValues {
     private static final String CACHE_KIND = "private-values";
     private static final String FILE_NAME = "values";
     private static final int MAX_CACHE_ENTRIES = 100;
+
+    /// A reference within a longer text, such as the body of a request.
+    private static final Pattern EMBEDDED = Pattern.compile("private:\\p{XDigit}{12}:[\\w.]+");
 
     /// What this JVM has stored or read, by digest and key; never iterated.
     private static final Map<String, String> KNOWN = new ConcurrentHashMap<>();
@@ -185,6 +190,24 @@ public final class PrivateValues {
                         find(it).orElseThrow(
                                         () -> new IllegalArgumentException(describeMissing(it))))
                 .orElse(text);
+    }
+
+    /// The references within a text.
+    public static Stream<String> referencesIn(String text) {
+        return EMBEDDED.matcher(text).results().map(MatchResult::group);
+    }
+
+    /// A text with the value of each reference within it.
+    public static String revealWithin(String text) {
+        return replaceWithin(text, PrivateValues::reveal);
+    }
+
+    /// Changes a reference, or each one within a text.
+    public static String replaceWithin(String text, UnaryOperator<String> change) {
+        return isReference(text)
+                ? change.apply(text)
+                : EMBEDDED.matcher(text)
+                        .replaceAll(it -> Matcher.quoteReplacement(change.apply(it.group())));
     }
 
     /// The settings with each value that the cache has.

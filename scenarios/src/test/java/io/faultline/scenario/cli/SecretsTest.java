@@ -100,7 +100,7 @@ class SecretsTest {
         InstalledPrograms.assumeInstalled("git");
         project = Files.createDirectory(directory.resolve("shop"));
         plant(".git/info/exclude", "notes.txt");
-        plant(".gitignore", "local.*\ncompose.override.yaml\ndist");
+        plant(".gitignore", "local*\ncompose.override.yaml\ndist");
     }
 
     private void plant(String name, String text) throws IOException {
@@ -224,15 +224,18 @@ class SecretsTest {
     }
 
     @Test
-    void aLostWriteIsNotQuotedIfItHasTextFromAPrivateFile() throws IOException {
-        plant(".env", "KEY=SECRET\nPIN=4711\nODD=a!b@c#d$e");
+    void aLostWriteIsQuotedOnlyWithWordsThatWerePrinted() throws IOException {
+        plant(".env", "KEY=SECRET\nPIN=4711\nODD=a!b@c#d$e\nONE=q9z");
+        plant("local_settings.py", "KEY=" + MARK + "Py");
         plant("local.js", " ".repeat(65_533) + MARK + "Late");
         plant(
                 "start.sh",
                 """
                 cat .env > app.conf; . ./.env
                 echo "password: $KEY" > a; echo "pin $PIN" > b; tail -c 9 .env > c
-                tail -c 10 local.js > d; echo harmless > e; echo x > "of-$KEY"; mkdir "in-$KEY"
+                tail -c 10 local.js > d; echo "harmless $PIN" > e; echo x > "of-$KEY"; mkdir "in-$KEY"
+                echo harmless; base64 .env > f; tr a-z b-za < .env > g; echo "$ONE" > h
+                : > "as-$(echo "x$KEY" | base64)"; : > "$(cut -d= -f2 local_settings.py)"
                 exec sleep 99
                 """);
         plant(
@@ -251,8 +254,9 @@ class SecretsTest {
         assertThat(output).contains("run exits with 1").doesNotContain(MARK);
         assertThat(project.resolve("out/run/hosts/app/crash-1.txt"))
                 .content()
-                .contains("\"(private)\"", "/app/(private): lost creation", "harmless")
-                .doesNotContain("4711", "a!b@c");
+                .contains(
+                        "\"(private)\"", "/app/(private): lost creation", "\"harmless (private)\"")
+                .doesNotContain("4711", "a!b@c", "S0VZPWNh", "dbobsz", "q9z", "eGNhbmFy");
         assertThat(filesWithSecrets()).isEmpty();
     }
 
@@ -275,6 +279,7 @@ class SecretsTest {
                         for (var key : new String[] {arguments[0], Files.readString(Path.of("local.txt"))}) {
                             Files.writeString(Path.of("of-" + key), "password: " + key);
                             new ProcessBuilder("sh", "-c", "notify --key=" + key).start().waitFor();
+                            new ProcessBuilder("sh", "-c", "sign " + new StringBuilder(key).reverse()).start().waitFor();
                             java.net.URI.create("http://api/bot" + key + "/send?api_key=" + key).toURL().openStream().close();
                         }
                     }
@@ -297,10 +302,14 @@ class SecretsTest {
 
         var output = run(project, environment, "run shop.yaml --out out/run", "logs out/run");
 
-        assertThat(output).contains("run exits with 0").doesNotContain(MARK);
+        assertThat(output).contains("run exits with 0").doesNotContain(MARK, "yranac");
         assertThat(project.resolve("out/run/events.ndjson"))
                 .content()
-                .contains("GET /(private)/send", "notify (private)", "/(private)\"");
+                .contains(
+                        "GET /(private)/send",
+                        "notify (private)",
+                        "sign (private)",
+                        "/(private)\"");
         assertThat(project.resolve("out/run/hosts/bot/crash-1.txt"))
                 .content()
                 .contains("\"(private)\"");
@@ -378,7 +387,8 @@ class SecretsTest {
                 "api/server.js",
                 """
                 require('node:http').createServer((request, response) => {
-                  response.statusCode = request.headers.authorization === process.env.KEY ? 200 : 401;
+                  response.statusCode = request.headers.authorization === process.env.KEY
+                      && request.url === '/?token=' + process.env.KEY ? 200 : 401;
                   response.end('ok');
                 }).listen(process.env.PORT, '0.0.0.0');
                 """);
@@ -387,12 +397,21 @@ class SecretsTest {
                 run(
                         project.resolve("api"),
                         Map.of(),
-                        "init --curl curl\tlocalhost:8080/\t-HAuthorization:" + MARK + 0);
+                        "init --curl curl\tlocalhost:8080/?token=%s\t-HAuthorization:%1$s"
+                                .formatted(MARK + 0),
+                        "run faultline.yaml --out out/run");
 
         assertThat(output).contains("\nready:", "init exits with 0");
         assertThat(project.resolve("api/faultline.yaml"))
                 .content()
                 .contains("private:current:KEY@../.env");
         assertThat(filesWithSecrets()).isEmpty();
+
+        forgetValues(project.resolve("api/faultline.yaml"));
+        var both = Map.of("TOKEN", MARK + 0, "AUTHORIZATION", MARK + 0);
+        assertThat(run(project.resolve("api"), both, "run faultline.yaml"))
+                .contains("run exits with 0");
+        assertThat(run(project.resolve("api"), Map.of(), "run faultline.yaml"))
+                .contains("the value of TOKEN is missing");
     }
 }

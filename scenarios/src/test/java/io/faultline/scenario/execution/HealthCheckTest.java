@@ -179,4 +179,24 @@ expect: { progress: 30s }
 
         assertThat(result.verdict().exitCode()).isEqualTo(exitCode);
     }
+
+    @Test
+    @Tag("extended")
+    void aFailedProbeOfAnEarlierStartIsNotPending() {
+        ServerScenarios.assumeSupervisorAvailable();
+        var result =
+                InlineRuns.run(
+                        """
+                        programs:
+                          app:
+                            command: [sh, -c, "rm -f /tmp/up; sleep 3; : > /tmp/up; sleep 99"]
+                            directory: src/test/resources/crashes
+                            healthcheck: { test: test -e /tmp/up, interval: 1s, retries: 9 }
+                        phases: { chaos: 9s }
+                        faults: [{ at: 2s, for: 1s, crash: { nodes: [app] } }]
+                        expect: { observed: [{ health-probed: { failure: "" }, count: 1 }] }
+                        """);
+
+        assertThat(result.verdict().exitCode()).isZero();
+    }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
@@ -45,6 +46,20 @@ class CurlCommandTest {
         assertThat(request.settings().toString()).doesNotContain("hush", "Basic");
         assertThat(request.credentialVariables())
                 .containsExactly("AUTHORIZATION", "COOKIE", "X_API_KEY");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'localhost/?author=ann&api_key=hush'",
+                "localhost -d author=ann -d api_key=hush",
+                "localhost --json '{\"author\": \"ann\", \"api-key\": \"a\\\"hush\"}'"
+            })
+    void aCredentialInTheQueryOrTheBodyIsDraftedAsAReference(String arguments) {
+        var request = new CurlCommand("curl " + arguments).request();
+
+        assertThat(request.settings().toString()).contains("ann").doesNotContain("hush");
+        assertThat(request.credentialVariables()).containsExactly("API_KEY");
     }
 
     @Test

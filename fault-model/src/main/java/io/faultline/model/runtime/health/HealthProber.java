@@ -9,6 +9,7 @@ import io.faultline.kernel.random.RandomStream;
 import io.faultline.linux.Sockets;
 import io.faultline.model.Backoff;
 import io.faultline.model.Turn;
+import io.faultline.model.observation.ProgramObserved.HealthProbed;
 import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
 import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
 
@@ -36,6 +37,7 @@ public class HealthProber {
     private State state = State.STOPPED;
     private long startedAt;
     private int consecutiveFailures;
+    private boolean isFailing;
     private int restartCount;
     private boolean isPutOff;
 
@@ -62,8 +64,6 @@ public class HealthProber {
         Runnable execute(List<String> command, IntConsumer exited);
 
         void onHealthy();
-
-        void onProbe(LastProbe result);
 
         /// Whether anything else depends on the further probes of a healthy program.
         boolean needsProbes();
@@ -205,7 +205,10 @@ public class HealthProber {
 
     @NonEvent
     private void pass() {
-        target.onProbe(new LastProbe(Optional.empty()));
+        if (isFailing) {
+            Kronos.observe(new HealthProbed(""));
+        }
+        isFailing = false;
         consecutiveFailures = 0;
         if (state != State.HEALTHY) {
             state = State.HEALTHY;
@@ -217,7 +220,10 @@ public class HealthProber {
 
     @NonEvent
     private void fail(String reason) {
-        target.onProbe(new LastProbe(Optional.of(reason)));
+        if (!isFailing) {
+            Kronos.observe(new HealthProbed(reason));
+        }
+        isFailing = true;
         if (!isInStartPeriod() && ++consecutiveFailures == check.retries()) {
             state = State.UNHEALTHY;
             Kronos.observe(new ProgramUnhealthy(reason));
