@@ -112,7 +112,7 @@ rem A scenario is read by reflection, for which the JVM would make code that is 
 rem inside a native call, and classes of the user may call by reflection what waits.
 set "reflection=-Djdk.reflect.useNativeAccessorOnly=true"
 call :own %* && set "reflection="
-"%jdk%\bin\java.exe" %collector% %compiler% %reflection% %load% "%store%" -Xlog:disable "-Xlog:all=error,cds*=off,aot*=off:stderr" -Djava.awt.headless=true %FAULTLINE_JAVA_OPTS% -jar "%jar%" %*
+"%jdk%\bin\java.exe" -XX:+UseCompactObjectHeaders %collector% %compiler% %reflection% %load% "%store%" -Xlog:disable "-Xlog:all=error,cds*=off,aot*=off:stderr" -Djava.awt.headless=true %FAULTLINE_JAVA_OPTS% -jar "%jar%" %*
 exit /b %errorlevel%
 
 rem Is it over within seconds? So is each scenario of the catalogue, as it is.

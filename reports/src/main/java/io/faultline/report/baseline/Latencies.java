@@ -2,6 +2,7 @@ package io.faultline.report.baseline;
 
 import io.faultline.report.invariant.history.TimedCall;
 
+import java.util.Arrays;
 import java.util.List;
 
 /// Latencies in nanoseconds, in the order of their requests.
@@ -23,7 +24,10 @@ public record Latencies(List<Long> values) {
 
     /// 0 if there are none.
     public long quantile(double share) {
-        return values.stream().sorted().skip((long) (share * count())).findFirst().orElse(0L);
+        var sorted = values.stream().mapToLong(it -> it).toArray();
+        Arrays.sort(sorted);
+        int rank = (int) (share * sorted.length);
+        return rank < sorted.length ? sorted[rank] : 0;
     }
 
     public long median() {

@@ -17,6 +17,7 @@ final class ForkedJvm {
             List.of(
                     "-Xmx4g",
                     "-XX:+UseParallelGC",
+                    "-XX:+UseCompactObjectHeaders",
                     "-Xmn256m",
                     "--add-exports",
                     "java.base/jdk.internal.vm=ALL-UNNAMED");

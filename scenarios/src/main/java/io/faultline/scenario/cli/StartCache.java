@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.faultline.scenario.execution.WorkerImage;
+import io.faultline.scenario.worker.JvmCommand;
 
 import java.io.File;
 import java.io.IOException;
@@ -178,6 +179,7 @@ record StartCache(Path file, Path jar) {
         arguments.addAll(
                 List.of(
                         "-XX:+UseParallelGC",
+                        JvmCommand.START_CACHE_LAYOUT,
                         "-Djava.awt.headless=true",
                         "-jar",
                         jar.toString(),

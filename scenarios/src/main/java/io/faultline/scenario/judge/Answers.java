@@ -79,13 +79,13 @@ record Answers(String subject, String host, String method, List<Answers.One> all
                                         : run.isRefusal(call) ? Kind.REFUSED : Kind.NONE);
                 of(
                                 byOwner.get(Owner.CLIENT),
-                                "of %s (%s)".formatted(call.client(), operation),
+                                "of " + call.client() + " (" + operation + ")",
                                 call.client(),
                                 operation)
                         .add(one);
                 of(
                                 byOwner.get(Owner.KEY),
-                                "on %s (%s)".formatted(call.call().object(), operation),
+                                "on " + call.call().object() + " (" + operation + ")",
                                 "",
                                 operation)
                         .add(one);

@@ -18,7 +18,21 @@ public final class ControlRun {
 
     private static final long SEED = 1;
 
-    private static final BoundedCache<List<?>, Behaviour> KNOWN = new BoundedCache<>();
+    private static final BoundedCache<Key, Behaviour> KNOWN = new BoundedCache<>();
+
+    /// The seeds of a search share the parts of their scenario, which are quick to compare and slow
+    /// to hash.
+    private record Key(Scenario calm, Object code) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Key it && calm.equals(it.calm) && code.equals(it.code);
+        }
+
+        @Override
+        public int hashCode() {
+            return calm.name().hashCode();
+        }
+    }
 
     private ControlRun() {}
 
@@ -27,7 +41,7 @@ public final class ControlRun {
         var calm = scenario.withFaults(List.of()).withSeed(SEED);
         var code = calm.entities().isPresent() ? calm.entities().get().groups() : lastChanges(calm);
         var classes = Thread.currentThread().getContextClassLoader();
-        return KNOWN.get(List.of(calm, code), () -> SideRun.call(classes, () -> run.apply(calm)));
+        return KNOWN.get(new Key(calm, code), () -> SideRun.call(classes, () -> run.apply(calm)));
     }
 
     /// Under `watch`, the same scenario runs again with other files.

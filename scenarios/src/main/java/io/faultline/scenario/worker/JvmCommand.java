@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /// @param executesJar whether it starts as the command line does, which hands over to [JobMain]
 public record JvmCommand(Path java, List<String> options, boolean executesJar) {
 
+    /// The launcher's layout of objects, without which a JVM ignores its ahead-of-time cache.
+    public static final String START_CACHE_LAYOUT = "-XX:+UseCompactObjectHeaders";
+
     private static final String CACHE_OPTION = "-XX:AOTCache=";
     private static final List<String> PLAIN_OPTIONS =
             List.of(
@@ -49,6 +52,7 @@ public record JvmCommand(Path java, List<String> options, boolean executesJar) {
                                 .withOptions(
                                         List.of(
                                                 option,
+                                                START_CACHE_LAYOUT,
                                                 "-XX:+UnlockDiagnosticVMOptions",
                                                 "-XX:-AOTReplayTraining"));
                 return Optional.of(new JvmCommand(cached.java, cached.options, true));
