@@ -21,8 +21,4 @@ public @interface Setting {
     /// Its default, written as in a scenario file; a setting without one must be given, unless it
     /// is optional, a list or a map.
     String byDefault() default "";
-
-    /// The key that the setting had in an earlier release, if it was renamed. Files and overrides
-    /// may use either key; Faultline writes the current one.
-    String formerly() default "";
 }

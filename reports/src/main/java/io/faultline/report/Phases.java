@@ -20,11 +20,6 @@ public record Phases(SimTime chaos, SimTime quiet, SimTime verify, SimTime end) 
         this(chaos, quiet, end, end);
     }
 
-    /// No warm-up, and no time to settle.
-    public static Phases chaosUntil(SimTime end) {
-        return new Phases(SimTime.ZERO, end, end);
-    }
-
     /// Whether there is a phase to verify.
     public boolean verifies() {
         return verify.isBefore(end);

@@ -59,7 +59,7 @@ class FindingsTest {
                 1,
                 "0".repeat(64),
                 new Outcome(Outcome.Ending.END_TIME, TraceBuilder.time(5000), 9),
-                Phases.chaosUntil(new SimTime(5_000_000_000L)),
+                TraceBuilder.chaosUntil(new SimTime(5_000_000_000L)),
                 trace,
                 List.of(),
                 findings,

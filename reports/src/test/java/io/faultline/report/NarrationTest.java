@@ -61,7 +61,7 @@ class NarrationTest {
 
     @Test
     void emptyOrDefaultValuesAreOmittedFromSentences() {
-        assertThat(narrationOf(new FaultHealed(3, "crash"))).isEqualTo("fault 3 ends: crash");
+        assertThat(narrationOf(new FaultHealed(3, "crash", 1))).isEqualTo("fault 3 ends: crash");
         assertThat(narrationOf(new FaultHealed(3, "crash", 2))).isEqualTo("fault 3 #2 ends: crash");
         assertThat(narrationOf(new RoundBroken(7, List.of()))).isEqualTo("barrier round 7 breaks");
         assertThat(narrationOf(new KeyRead(0, 5, 0, Duration.ZERO, Duration.ZERO))).isEmpty();

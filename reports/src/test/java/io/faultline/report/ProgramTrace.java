@@ -78,9 +78,10 @@ final class ProgramTrace {
                 millis,
                 host,
                 new FaultInjected(fault, kind, "", List.of()),
-                new FaultTookEffect(fault),
+                new FaultTookEffect(fault, 1),
                 new NodeCrashed(new NodeId(host)));
-        return observeAt(millis + 100, host, new FaultHealed(fault, kind), new ProgramStarted(2));
+        return observeAt(
+                millis + 100, host, new FaultHealed(fault, kind, 1), new ProgramStarted(2));
     }
 
     /// A fault that changes no host's state, and never ends.
@@ -99,7 +100,7 @@ final class ProgramTrace {
                         target.scope(),
                         target.hosts(),
                         FaultInjected.Strength.UNRATED),
-                new FaultTookEffect(fault));
+                new FaultTookEffect(fault, 1));
         return this;
     }
 
@@ -174,7 +175,7 @@ final class ProgramTrace {
                 1,
                 "0".repeat(64),
                 new Outcome(Outcome.Ending.END_TIME, end, 0),
-                Phases.chaosUntil(end),
+                TraceBuilder.chaosUntil(end),
                 entries.trace(),
                 new LinkedHashMap<>(),
                 List.of(),

@@ -92,7 +92,7 @@ class ReportsTest {
                 -1,
                 "0".repeat(64),
                 new Outcome(Outcome.Ending.EXHAUSTED, TraceBuilder.time(10), 7),
-                Phases.chaosUntil(TraceBuilder.time(10)),
+                TraceBuilder.chaosUntil(TraceBuilder.time(10)),
                 new TraceBuilder().build(),
                 List.of(),
                 List.of(),

@@ -277,7 +277,7 @@ public final class ThreeRegions {
                 18_000,
                 new FaultInjected(1, "message-loss", "100% of heartbeats from n7", List.of(id(7))));
         suspect(19_700, 7);
-        at(21_000, new FaultHealed(1, "message-loss"));
+        at(21_000, new FaultHealed(1, "message-loss", 1));
         trust(21_600, 7);
     }
 
@@ -295,7 +295,7 @@ public final class ThreeRegions {
             at(27_000, new PartitionUp(id(rank)));
             trust(27_200, rank);
         }
-        at(27_000, new FaultHealed(2, "network-split"));
+        at(27_000, new FaultHealed(2, "network-split", 1));
     }
 
     private void crashOfThree() {

@@ -80,7 +80,7 @@ public final class TraceBuilder {
                 1,
                 "0".repeat(64),
                 new Outcome(Outcome.Ending.END_TIME, time(millis), 1),
-                Phases.chaosUntil(time(millis)),
+                TraceBuilder.chaosUntil(time(millis)),
                 build(),
                 List.of(),
                 List.of(),
@@ -122,5 +122,10 @@ public final class TraceBuilder {
 
     public static Duration span(double millis) {
         return Duration.ofNanos(Math.round(millis * NANOS_PER_MILLI));
+    }
+
+    /// No warm-up, and no time to settle.
+    public static Phases chaosUntil(SimTime end) {
+        return new Phases(SimTime.ZERO, end, end);
     }
 }

@@ -51,20 +51,18 @@ public record Programs(
                             + " them; resolved by Maven")
                 List<Library> libraries,
         @Setting(
-                        value =
-                                "the average number of field accesses, array accesses, synchronized"
-                                        + " blocks and calls after which the scheduler preempts a"
-                                        + " thread; also enables priority scheduling and spurious"
-                                        + " wake-ups; default: a thread runs until it blocks",
-                        formerly = "interruptEvery")
+                        "the average number of field accesses, array accesses, synchronized blocks"
+                            + " and calls after which the scheduler preempts a thread; also enables"
+                            + " priority scheduling and spurious wake-ups; formerly"
+                            + " `interruptEvery`; default: a thread runs until it blocks")
                 Optional<Integer> preemptEvery,
         @Setting(
                         value =
                                 "the processor time that a thread uses each time it runs until it"
                                         + " blocks; the threads of a host run one at a time, and"
-                                        + " slow-node and thread-starvation increase this time",
-                        byDefault = "0ms",
-                        formerly = "stepsTake")
+                                        + " slow-node and thread-starvation increase this time;"
+                                        + " formerly `stepsTake`",
+                        byDefault = "0ms")
                 Duration stepTime,
         @Setting(
                         "whether to enable assert statements, as with java -ea; a failed assertion"

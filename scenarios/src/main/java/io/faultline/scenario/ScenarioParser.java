@@ -57,11 +57,8 @@ public final class ScenarioParser {
                                     .contains(key))
                     .toList();
 
-    /// Resolves the former keys of renamed settings.
-    public static final FormerKeys FORMER_KEYS = new FormerKeys(Scenario.class);
-
     /// Applies settings from the command line.
-    public static final PresetOverrides OVERRIDES = new PresetOverrides(PARAMS, KEYS, FORMER_KEYS);
+    public static final PresetOverrides OVERRIDES = new PresetOverrides(PARAMS, KEYS);
 
     private final Vocabulary vocabulary;
     private final Consumer<String> remarks;
@@ -142,7 +139,7 @@ public final class ScenarioParser {
     /// Reads a tree that already has the command line's settings.
     ParsedScenario read(Mapping changed, Optional<Path> folder, Problems problems) {
         V1Migration.requireModel(changed, problems);
-        var moved = ProgramClients.moveToPrograms(changed, problems);
+        var moved = ProgramClients.moveToPrograms(FormerKeys.rename(changed), problems);
         var filled =
                 Parameters.fill(
                         ClientDefaults.escapePlaceholders(moved), PARAMS, RESERVED, problems);

@@ -153,7 +153,7 @@ class ScheduleTest {
                 .containsExactly(1, 2);
         assertThat(trace.all(FaultHealed.class).map(FaultHealed::occurrence)).containsExactly(1, 2);
         assertThat(trace.all(FaultTookEffect.class))
-                .containsExactly(new FaultTookEffect(0), new FaultTookEffect(0, 2));
+                .containsExactly(new FaultTookEffect(0, 1), new FaultTookEffect(0, 2));
         assertThat(trace.all(FaultHealed.class).toList().get(1))
                 .hasToString("FaultHealed[fault=0, kind=message-loss, occurrence=2]");
     }

@@ -510,7 +510,7 @@ class FaultContractTest {
         assertThat(run.count(FaultInjected.class)).isEqualTo(sample.mask.size() + 1);
         assertThat(run.trace().all(FaultTookEffect.class))
                 .hasSize(sample.mask.size())
-                .doesNotContain(new FaultTookEffect(sample.mask.size()));
+                .doesNotContain(new FaultTookEffect(sample.mask.size(), 1));
     }
 
     /// The beginning of the second is posted at the start, the end of the first at 1000.

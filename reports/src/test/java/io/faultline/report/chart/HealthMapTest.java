@@ -40,7 +40,6 @@ import io.faultline.model.observation.Observed.QuorumLost;
 import io.faultline.model.observation.Observed.QuorumRestored;
 import io.faultline.model.observation.Observed.Resumed;
 import io.faultline.model.observation.ViewObserved.ViewInstalled;
-import io.faultline.report.Phases;
 import io.faultline.report.Result;
 import io.faultline.report.Results;
 import io.faultline.report.TraceBuilder;
@@ -103,7 +102,7 @@ class HealthMapTest {
                         new NodeCrashed(new NodeId("n2")),
                         new PartitionDown(P2, DownCause.CRASHED)),
                 new Moment(3000, new NodeRestarted(N1, 2), new PartitionUp(P1)),
-                new Moment(15_000, new FaultHealed(0, "crash")));
+                new Moment(15_000, new FaultHealed(0, "crash", 1)));
 
         assertThat(draw().svg())
                 .contains("<title>crash of P1 P2, 1.000s to 15.000s (14.000s)</title>")
@@ -183,7 +182,7 @@ class HealthMapTest {
                 new Moment(3000, new NodeRestarted(N1, 2), new PartitionUp(P1)),
                 new Moment(6000, new NodeCrashed(N1), new PartitionDown(P1, DownCause.CRASHED)),
                 new Moment(8000, new NodeRestarted(N1, 3), new PartitionUp(P1)),
-                new Moment(15_000, new FaultHealed(0, kind)));
+                new Moment(15_000, new FaultHealed(0, kind, 1)));
         return draw();
     }
 
@@ -286,7 +285,7 @@ class HealthMapTest {
 
     @Test
     void aFaultAndAFindingOfOneNameHaveLanesOfTheirOwn() {
-        trace.at(1000, fault("quorum-loss", P1)).at(2000, new FaultHealed(0, "quorum-loss"));
+        trace.at(1000, fault("quorum-loss", P1)).at(2000, new FaultHealed(0, "quorum-loss", 1));
         findings.add(finding("transient", Certainty.FOUND, 5000, 6000));
 
         assertThat(Lanes.of(bars(), END / 1000, 900, 16).size()).isEqualTo(2);
@@ -405,7 +404,7 @@ class HealthMapTest {
     void manyFaultsShareTheirLanes() {
         for (int i = 0; i < 60; i++) {
             trace.at(1000 + i * 10, new FaultInjected(i, "pause", "", List.of(P0, P2, p(4))));
-            trace.at(1000 + i * 10 + 5, new FaultHealed(i, "pause"));
+            trace.at(1000 + i * 10 + 5, new FaultHealed(i, "pause", 1));
         }
         var lanes = Lanes.of(bars(), END / 1000, 900, 16);
 
@@ -457,7 +456,7 @@ class HealthMapTest {
                 1,
                 "0".repeat(64),
                 new Outcome(Outcome.Ending.END_TIME, time(END), 9),
-                Phases.chaosUntil(time(END)),
+                TraceBuilder.chaosUntil(time(END)),
                 observed,
                 Metric.measure(observed),
                 List.of(),

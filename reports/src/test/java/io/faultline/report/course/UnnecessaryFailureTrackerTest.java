@@ -37,7 +37,7 @@ import java.util.List;
 class UnnecessaryFailureTrackerTest {
 
     private static final PartitionDown SHARD_DOWN = new PartitionDown(P1, DownCause.PAUSED);
-    private static final FaultHealed FAULT_HEALED = new FaultHealed(0, "pause");
+    private static final FaultHealed FAULT_HEALED = new FaultHealed(0, "pause", 1);
     private static final PartitionUp SHARD_UP = new PartitionUp(P1);
     private static final Observation DECLARED_FAILED = failed(P1, StatusReason.HEARTBEAT_MISS);
 

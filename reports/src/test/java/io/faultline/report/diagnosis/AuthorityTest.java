@@ -125,7 +125,7 @@ class AuthorityTest {
         steps.by("truth", 1_000, new NodeCrashed(N3), new PartitionDown(P3, DownCause.CRASHED));
         addControllerSteps("A", 0, steps);
         addControllerSteps("B", 130, steps);
-        steps.by("truth", 6_000, new FaultHealed(0, "crash"), new PartitionUp(P3));
+        steps.by("truth", 6_000, new FaultHealed(0, "crash", 1), new PartitionUp(P3));
         steps.by("B", 3_060, suspected(P2, StatusReason.HEARTBEAT_MISS));
         steps.by("B", 5_450, trusted(P2));
         steps.by("B", 5_500, new Queued(P2, 2));
@@ -134,7 +134,7 @@ class AuthorityTest {
         steps.by("truth", 8_100, new PartitionDown(P2, DownCause.PAUSED));
         steps.by("B", 8_200, suspected(P2, StatusReason.HEARTBEAT_MISS));
         steps.by("B", 8_300, failed(P2, StatusReason.HEARTBEAT_MISS));
-        steps.by("truth", 8_600, new FaultHealed(1, "pause"), new PartitionUp(P2));
+        steps.by("truth", 8_600, new FaultHealed(1, "pause", 1), new PartitionUp(P2));
         steps.steps.sort(Comparator.comparing(Step::millis));
 
         var trace = new TraceBuilder().place(5);

@@ -41,7 +41,7 @@ class DiagnosisScopeTest {
 
     @Test
     void livelockStarvationAndSlownessAreCheckedOnlyAfterTheLastFault() {
-        var story = Story.of(3).at(400, FAULT).at(900, new FaultHealed(0, "message-loss"));
+        var story = Story.of(3).at(400, FAULT).at(900, new FaultHealed(0, "message-loss", 1));
         assertThat(List.of("recovery-livelock", "starvation", "slow"))
                 .allSatisfy(label ->
                         assertThat(checkNeverOccurs(label, story).finding())
@@ -55,7 +55,7 @@ class DiagnosisScopeTest {
         var story =
                 Story.of(3)
                         .at(400, FAULT)
-                        .at(900, new FaultHealed(0, "message-loss"))
+                        .at(900, new FaultHealed(0, "message-loss", 1))
                         .at(2000, new QuorumGone(1, 2))
                         .at(3000, new QuorumBack(2, 2));
         assertThat(checkNeverOccurs("recovery-livelock", story).finding())
@@ -69,7 +69,7 @@ class DiagnosisScopeTest {
         var story =
                 Story.of(3)
                         .at(400, FAULT, new PartitionDown(p(1), DownCause.CRASHED))
-                        .at(900, new PartitionUp(p(1)), new FaultHealed(0, "message-loss"));
+                        .at(900, new PartitionUp(p(1)), new FaultHealed(0, "message-loss", 1));
         assertThat(checkNeverOccurs("flapping", story).finding())
                 .isEqualTo(
                         "not found; checked live shards throughout, and all shards after the last"
@@ -78,7 +78,8 @@ class DiagnosisScopeTest {
 
     @Test
     void aDiagnosisThatCouldNotBeCheckedIsInconclusive() {
-        var faulty = Story.of(3).at(400, FAULT).at(Story.END, new FaultHealed(0, "message-loss"));
+        var faulty =
+                Story.of(3).at(400, FAULT).at(Story.END, new FaultHealed(0, "message-loss", 1));
         var lost = Story.of(3).at(400, FAULT, new QuorumGone(1, 2));
         assertThat(
                         List.of(

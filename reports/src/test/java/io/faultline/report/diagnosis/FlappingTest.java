@@ -79,7 +79,7 @@ class FlappingTest {
         assertThat(
                         found(
                                 toggles(Story.of(3).at(50, fault), 1, 100, 200, 300)
-                                        .at(400, new FaultHealed(0, "message-loss"))))
+                                        .at(400, new FaultHealed(0, "message-loss", 1))))
                 .hasSize(1);
     }
 
@@ -92,7 +92,7 @@ class FlappingTest {
                     .at(now + 20, new PartitionUp(p(1)))
                     .at(now + 30, trusted(p(1)));
         }
-        assertThat(found(story.at(500, new FaultHealed(0, "flapping")))).isEmpty();
+        assertThat(found(story.at(500, new FaultHealed(0, "flapping", 1)))).isEmpty();
     }
 
     @Test
@@ -104,7 +104,7 @@ class FlappingTest {
                     .at(now + 20, suspected(p(1), StatusReason.HEARTBEAT_MISS))
                     .at(now + 30, trusted(p(1)));
         }
-        assertThat(found(story.at(500, new FaultHealed(0, "flapping")))).isEmpty();
+        assertThat(found(story.at(500, new FaultHealed(0, "flapping", 1)))).isEmpty();
     }
 
     /// A permanent crash; the shard is repeatedly considered healthy although it stays down.

@@ -43,7 +43,7 @@ class MetastableTest {
                 effect.accept(story);
             }
             if (second == 20) {
-                story.at(20_000, new FaultHealed(0, "message-loss"));
+                story.at(20_000, new FaultHealed(0, "message-loss", 1));
             }
             int completed = rate.applyAsInt(second);
             for (int i = 0; i < completed; i++) {

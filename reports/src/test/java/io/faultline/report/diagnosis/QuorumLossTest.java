@@ -111,7 +111,7 @@ class QuorumLossTest {
 
     @Test
     void crashesThatEndOrAreRecoveredFromAreNotForGood() {
-        assertThat(only(crashes().at(9_000, new FaultHealed(0, "crash"))).subtype())
+        assertThat(only(crashes().at(9_000, new FaultHealed(0, "crash", 1))).subtype())
                 .isEqualTo("prolonged");
         assertThat(only(crashes().begins(9_000, 0, 1)).subtype()).isEqualTo("prolonged");
     }

@@ -46,7 +46,7 @@ class RetryStormTest {
                 story.at(now, new FaultInjected(0, "slow-node", "", List.of(p(0))));
             }
             if (second == FAULT_END_SECOND) {
-                story.at(now, new FaultHealed(0, "slow-node"));
+                story.at(now, new FaultHealed(0, "slow-node", 1));
             }
             boolean isSlow = second >= FAULT_START_SECOND && second < FAULT_END_SECOND;
             int served = isSlow ? 0 : RESPONSES_PER_SECOND;
@@ -119,7 +119,7 @@ class RetryStormTest {
                 story.at(now, new FaultInjected(0, "slow-node", "", List.of(p(0))));
             }
             if (second == FAULT_END_SECOND) {
-                story.at(now, new FaultHealed(0, "slow-node"));
+                story.at(now, new FaultHealed(0, "slow-node", 1));
             }
             boolean isOpen = second >= FAULT_START_SECOND && second < closed;
             for (int i = 0; i < 28; i++) {

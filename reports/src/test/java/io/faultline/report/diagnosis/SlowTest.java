@@ -79,7 +79,7 @@ class SlowTest {
 
     private static Story disturbed(Story story, double millis) {
         return story.at(millis, new FaultInjected(1, "message-loss", "", List.of(p(2))))
-                .at(millis + 50, new FaultHealed(1, "message-loss"));
+                .at(millis + 50, new FaultHealed(1, "message-loss", 1));
     }
 
     @Test
@@ -138,7 +138,7 @@ class SlowTest {
 
     @Test
     void theBoundDoesNotRunWhileAFaultIsActive() {
-        var story = disturbed(recovering(), 1_300).at(1_400, new FaultHealed(0, "crash"));
+        var story = disturbed(recovering(), 1_300).at(1_400, new FaultHealed(0, "crash", 1));
 
         assertThat(found(story.succeeds(1_500, 1, 1))).isEmpty();
     }
@@ -148,7 +148,7 @@ class SlowTest {
         var story =
                 Story.of(3)
                         .at(50, new FaultInjected(0, "crash", "", List.of(p(1))))
-                        .at(100, new FaultHealed(0, "crash"))
+                        .at(100, new FaultHealed(0, "crash", 1))
                         .failsAndRecovers(300, 1, 1_200)
                         .at(5_000, new FaultInjected(1, "isolation", "", List.of(p(1))))
                         .at(5_000, new PartitionDown(p(1), DownCause.CUT_OFF));

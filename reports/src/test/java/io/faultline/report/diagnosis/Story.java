@@ -121,7 +121,7 @@ final class Story {
     /// A fault that names no shard, and lasts for 50 ms.
     Story suffers(double millis, String kind) {
         return at(millis, new FaultInjected(9, kind, "", List.of()))
-                .at(millis + 50, new FaultHealed(9, kind));
+                .at(millis + 50, new FaultHealed(9, kind, 1));
     }
 
     /// A shard is cut off until the end of the run.

@@ -106,7 +106,7 @@ class AllHealthyTest {
         var trace =
                 run(
                         three().at(1_000, fault(0, "network-split"), CUT)
-                                .at(2_000, new FaultHealed(0, "network-split")));
+                                .at(2_000, new FaultHealed(0, "network-split", 1)));
 
         assertThat(judge(trace)).returns(Answer.VIOLATED, Judgement::answer);
     }
@@ -157,7 +157,7 @@ class AllHealthyTest {
         var trace =
                 run(three().at(1_000, fault(0, "network-split"), CUT)
                                 .at(1_500, fault(1, "network-split"))
-                                .at(2_000, new FaultHealed(0, "network-split")))
+                                .at(2_000, new FaultHealed(0, "network-split", 1)))
                         .build();
 
         assertThat(HealedCore.of(trace, true))

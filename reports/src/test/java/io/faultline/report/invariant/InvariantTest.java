@@ -657,7 +657,7 @@ class InvariantTest {
                                 .at(100, new PartitionDown(P1, DownCause.PAUSED))
                                 .at(500, suspected(P1, StatusReason.HEARTBEAT_MISS))
                                 .at(800, failed(P1, StatusReason.HEARTBEAT_MISS))
-                                .at(1100, new FaultHealed(0, "pause"), new PartitionUp(P1))
+                                .at(1100, new FaultHealed(0, "pause", 1), new PartitionUp(P1))
                                 .build(),
                         2),
                 placed(

@@ -179,7 +179,7 @@ class MetricTest {
                         .at(100, new PartitionDown(P1, DownCause.PAUSED))
                         .at(500, suspected(P1, StatusReason.HEARTBEAT_MISS))
                         .at(1000, failed(P1, StatusReason.HEARTBEAT_MISS))
-                        .at(1100, new FaultHealed(0, "pause"), new PartitionUp(P1))
+                        .at(1100, new FaultHealed(0, "pause", 1), new PartitionUp(P1))
                         .build();
         var recovery =
                 new TraceBuilder()

@@ -5,6 +5,7 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.format.FormerKeys;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
@@ -27,10 +28,6 @@ public final class PlanNormalizer {
 
     private static final Pattern ABOUT_LINE = Pattern.compile("(?m)^about: .*\\n");
 
-    /// The path in `programs.stepTime=1ms`, as in a cell's values and its replay command.
-    private static final Pattern OVERRIDE_PATH_PATTERN =
-            Pattern.compile("(?<![\\w.])[\\w.]++(?==)");
-
     private PlanNormalizer() {}
 
     /// Normalizes the plan of a sweep or an estimate, which has one cell per line.
@@ -42,9 +39,7 @@ public final class PlanNormalizer {
         var cell = new LinkedHashMap<>(Fields.read(line).values());
         cell.computeIfPresent("scenario", (_, scenario) -> normalizeForRuns(scenario.toString()));
         cell.remove("skipped"); // an error message, whose wording differs between releases
-        return OVERRIDE_PATH_PATTERN
-                .matcher(cell.toString().replace("\n", "\\n"))
-                .replaceAll(path -> ScenarioParser.FORMER_KEYS.currentPath(path.group()));
+        return cell.toString().replace("\n", "\\n");
     }
 
     /// Normalizes a scenario and drops what cannot affect its runs: the `about` text, and whether
@@ -94,8 +89,7 @@ public final class PlanNormalizer {
 
     private static void collectSettings(Map<String, String> settings, String path, Yaml value) {
         switch (value) {
-            case Scalar scalar ->
-                    settings.put(ScenarioParser.FORMER_KEYS.currentPath(path), scalar.text());
+            case Scalar scalar -> settings.put(FormerKeys.currentPath(path), scalar.text());
             case Mapping(_, var entries) when entries.isEmpty() -> settings.put(path, "{}");
             case Sequence(_, var items) when items.isEmpty() -> settings.put(path, "[]");
             case Mapping(_, var entries) ->

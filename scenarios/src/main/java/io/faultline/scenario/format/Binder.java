@@ -381,11 +381,10 @@ public final class Binder {
     private Object components(
             Class<?> type,
             List<Component> components,
-            Mapping written,
+            Mapping mapping,
             String path,
             String label,
             List<Object> first) {
-        var mapping = FormerKeys.renameFormerKeys(written, components, problems);
         boolean known = knowsKeys(components, mapping, label);
         var values = new ArrayList<>(first);
         for (var component : components) {

@@ -7,7 +7,6 @@ import io.faultline.scenario.format.Yaml.Sequence;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /// Settings from the command line, put into the tree of a file before anything is made of it, so
 /// that they meet the same errors: `--set protocol.detector.suspect=3s`, `--set faults[0].at=4s`.
@@ -24,18 +23,17 @@ public final class Overrides {
     }
 
     private final Place place;
-    private final Function<String, List<String>> spellings;
+
     private final Problems problems;
 
-    private Overrides(Place place, Function<String, List<String>> spellings, Problems problems) {
-        this.spellings = spellings;
+    private Overrides(Place place, Problems problems) {
         this.place = place;
         this.problems = problems;
     }
 
     /// Reads the text behind the equals sign; null if it is malformed, which is reported.
     public static Yaml value(String text, Place place, Problems problems) {
-        return new Overrides(place, List::of, problems).value(text);
+        return new Overrides(place, problems).value(text);
     }
 
     /// Removes a setting whose path consists of plain keys.
@@ -50,15 +48,11 @@ public final class Overrides {
     ///
     /// @param value nothing is done if this is null
     /// @param place what to call the whole in complaints
-    /// @param formerKeys lets a path replace a setting that the tree has under its other key
+
     public static Mapping put(
-            Mapping root,
-            String path,
-            Yaml value,
-            Place place,
-            FormerKeys formerKeys,
-            Problems problems) {
-        var overrides = new Overrides(place, formerKeys::equivalentPaths, problems);
+            Mapping root, String path, Yaml value, Place place, Problems problems) {
+
+        var overrides = new Overrides(place, problems);
         var steps = overrides.steps(path);
         return steps.isEmpty() || value == null
                 ? root
@@ -135,7 +129,7 @@ public final class Overrides {
     private Yaml putInto(Mapping mapping, List<Step> steps, Yaml value, String path) {
         int taken = 1;
         var joined = ((Step.Key) steps.getFirst()).name();
-        var name = asWritten(mapping, joined, path);
+        var name = joined;
         for (int i = 1; i < steps.size() && steps.get(i) instanceof Step.Key(var next); i++) {
             joined += "." + next;
             if (mapping.get(joined).isPresent()) {
@@ -147,16 +141,6 @@ public final class Overrides {
         var below = path.isEmpty() ? name : path + "." + name;
         return mapping.completed(name, Mapping.empty(place))
                 .update(name, it -> put(it, rest, value, below));
-    }
-
-    /// The key under which a mapping already has a setting, or else the given key.
-    private String asWritten(Mapping mapping, String key, String path) {
-        var parent = path.isEmpty() ? "" : path + ".";
-        return spellings.apply(parent + key).stream()
-                .map(spelling -> spelling.substring(parent.length()))
-                .filter(spelling -> mapping.get(spelling).isPresent())
-                .findFirst()
-                .orElse(key);
     }
 
     private Yaml putInto(Sequence list, int index, List<Step> steps, Yaml value, String path) {

@@ -178,11 +178,7 @@ public final class SettingsReference {
                                 + (part.mayBeUnlimited() ? " or `unlimited`" : ""),
                         byDefault,
                         SettingRange.describeRange(type, part),
-                        meaning + formerKeysNote(part) + describeEnumConstants(part.type())));
-    }
-
-    private static String formerKeysNote(Component part) {
-        return part.formerly().isEmpty() ? "" : " (formerly `" + part.formerly() + "`)";
+                        meaning + describeEnumConstants(part.type())));
     }
 
     /// The default to show if none is declared. An optional setting's description gives its own.

@@ -22,9 +22,8 @@ import java.util.Optional;
 ///
 /// @param parametersKey the key of the mapping that holds the scenario's parameters
 /// @param topLevelKeys the top-level keys of a scenario
-/// @param formerKeys the former keys of renamed settings
-public record PresetOverrides(
-        String parametersKey, List<String> topLevelKeys, FormerKeys formerKeys) {
+
+public record PresetOverrides(String parametersKey, List<String> topLevelKeys) {
 
     /// The path of the preset in a scenario.
     public static final String PRESET_PATH = "protocol.preset";
@@ -72,7 +71,8 @@ public record PresetOverrides(
             problems.add(place, "unknown setting '%s'%s".formatted(path, Names.known(path, known)));
             return root;
         }
-        return Overrides.put(root, whole, value, place, formerKeys, problems);
+        return Overrides.put(
+                FormerKeys.rename(root), FormerKeys.currentPath(whole), value, place, problems);
     }
 
     private boolean isRemoval(String name, String value) {

@@ -1,11 +1,11 @@
 package io.faultline.scenario.sweep;
 
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.PlanNormalizer;
 import io.faultline.scenario.format.Durations;
+import io.faultline.scenario.format.FormerKeys;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -202,7 +202,7 @@ public record Axis(String settingPath, List<String> values, Optional<Range> rang
     static List<Axis> durationAxes(Scenario scenario, Source written, String path) {
         var settings = settingsByPath(scenario);
         var references = PlanNormalizer.flattenSettings(written.text());
-        var current = ScenarioParser.FORMER_KEYS.currentPath(path);
+        var current = FormerKeys.currentPath(path);
         return settings.sequencedKeySet().stream()
                 .filter(name -> name.equals(current) || name.startsWith(current + "."))
                 .flatMap(name -> referencedParametersOrSelf(name, references, scenario))

@@ -2,9 +2,9 @@ package io.faultline.scenario.sweep;
 
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
-import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.Draft;
+import io.faultline.scenario.format.FormerKeys;
 
 import java.util.Collection;
 import java.util.List;
@@ -36,8 +36,8 @@ public final class Constraints {
         var draft = draft(scenario);
         draft.paths().stream()
                 .filter(path -> draft.text(path).isPresent())
-                .forEach(path ->
-                        names.addAll(ScenarioParser.FORMER_KEYS.equivalentPaths(path.toString())));
+                .forEach(path -> names.add(path.toString()));
+        names.addAll(FormerKeys.CURRENT_PATHS.keySet());
         return new Constraints(texts.stream().map(text -> Constraint.parse(text, names)).toList());
     }
 
@@ -62,20 +62,19 @@ public final class Constraints {
     private static Function<String, Optional<String>> settings(
             Map<String, String> values, Scenario scenario) {
         var draft = draft(scenario);
-        return name ->
-                Optional.ofNullable(values.get(name))
-                        .or(() ->
-                                Optional.ofNullable(scenario.params().get(name))
-                                        .map(literal -> literal.text()))
-                        .or(() ->
-                                draft.paths().stream()
-                                        .filter(path ->
-                                                path.toString()
-                                                        .equals(
-                                                                ScenarioParser.FORMER_KEYS
-                                                                        .currentPath(name)))
-                                        .findFirst()
-                                        .flatMap(draft::text));
+        return name -> {
+            if (values.containsKey(name)) {
+                return Optional.of(values.get(name));
+            }
+            if (scenario.params().containsKey(name)) {
+                return Optional.of(scenario.params().get(name).text());
+            }
+            var path = FormerKeys.currentPath(name);
+            return draft.paths().stream()
+                    .filter(it -> it.toString().equals(path))
+                    .findFirst()
+                    .flatMap(draft::text);
+        };
     }
 
     private static Draft draft(Scenario scenario) {

@@ -4,7 +4,6 @@ import io.faultline.report.json.JsonObject;
 import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
-import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.Campaign.Ending;
 import io.faultline.scenario.campaign.PlanNormalizer;
@@ -13,6 +12,7 @@ import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Task;
+import io.faultline.scenario.format.FormerKeys;
 import io.faultline.scenario.format.Problem;
 
 import java.util.ArrayList;
@@ -122,8 +122,7 @@ public final class ParameterSweep implements Planner {
                 var whole = written.places().value(axis.settingPath()).orElse("default");
                 values.put(
                         axis.settingPath(),
-                        settings.getOrDefault(
-                                ScenarioParser.FORMER_KEYS.currentPath(axis.settingPath()), whole));
+                        settings.getOrDefault(FormerKeys.currentPath(axis.settingPath()), whole));
             }
             var all = new ArrayList<Cell>();
             all.add(new Cell(0, values, text, replay, ""));

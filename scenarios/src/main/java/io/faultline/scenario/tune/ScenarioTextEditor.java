@@ -6,6 +6,7 @@ import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.PlanNormalizer;
+import io.faultline.scenario.format.FormerKeys;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
@@ -44,13 +45,13 @@ public final class ScenarioTextEditor {
                 "",
                 (path, node) -> {
                     if (node instanceof Scalar scalar) {
-                        places.put(ScenarioParser.FORMER_KEYS.currentPath(path), scalar);
+                        places.put(FormerKeys.currentPath(path), scalar);
                     }
                 });
         var found = new ArrayList<Map.Entry<Scalar, String>>();
         var added = new ArrayList<String>();
         for (var value : values.entrySet()) {
-            var name = ScenarioParser.FORMER_KEYS.currentPath(value.getKey());
+            var name = FormerKeys.currentPath(value.getKey());
             var path =
                     ScenarioParser.OVERRIDES
                             .pathOfSystemSetting(tree, name)

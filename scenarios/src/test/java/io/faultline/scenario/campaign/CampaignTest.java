@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.Campaign.Ending;
-import io.faultline.scenario.search.Search;
 import io.faultline.scenario.search.SearchReport;
 
 import org.junit.jupiter.api.Tag;
@@ -166,7 +165,7 @@ class CampaignTest {
                             interrupted.incrementAndGet();
                         }
                     };
-            var search = new Search(Lossy.plan("1..60"), Optional.empty(), List.of());
+            var search = Lossy.search(Lossy.plan("1..60"));
             begun.add(new Campaign(search, log, engine, Optional.empty()));
             assertThat(begun.getFirst().run()).isEqualTo(Ending.INTERRUPTED);
             assertThat(interrupted).hasValue(1);
@@ -183,7 +182,7 @@ class CampaignTest {
 
     private String searchHeadline(String seeds, int runs) throws IOException {
         var plan = Lossy.plan(seeds);
-        var search = new Search(plan, Optional.empty(), List.of());
+        var search = Lossy.search(plan);
         var ending = run(search, "headline" + runs, new Lazy(runs));
         var report = new SearchReport(search, ending, "test");
         assertThat(report.json()).contains("\"passed\": false");

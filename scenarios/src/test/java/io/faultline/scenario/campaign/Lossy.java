@@ -4,6 +4,7 @@ import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.search.Sample;
 import io.faultline.scenario.search.Search;
 import io.faultline.scenario.search.Strategy;
 
@@ -70,5 +71,10 @@ public final class Lossy {
                 Task.SAMPLED,
                 Optional.empty(),
                 Strategy.RANDOM);
+    }
+
+    /// With the usual sample, and without a run without faults or stored pools.
+    public static Search search(Search.Plan plan) {
+        return new Search(plan, Optional.empty(), List.of(), Sample.of(plan), List.of());
     }
 }

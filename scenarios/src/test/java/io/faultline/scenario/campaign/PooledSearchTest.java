@@ -50,7 +50,7 @@ class PooledSearchTest {
 
     @BeforeAll
     static void runEachSeedOnce() {
-        var tasks = new Search(PLAN, Optional.empty(), List.of()).nextRound().iterator();
+        var tasks = Lossy.search(PLAN).nextRound().iterator();
         new LocalEngine(2).run(tasks, it -> RECORDS.put(it.seed(), it));
     }
 

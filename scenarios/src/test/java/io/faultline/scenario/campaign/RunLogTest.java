@@ -3,7 +3,6 @@ package io.faultline.scenario.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.scenario.search.Search;
 import io.faultline.scenario.search.SearchReport;
 
 import jdk.jfr.Event;
@@ -77,7 +76,7 @@ class RunLogTest {
                     public void interrupt() {}
                 };
         try (var log = RunLog.open(file)) {
-            var search = new Search(Lossy.plan("1..4"), Optional.empty(), List.of());
+            var search = Lossy.search(Lossy.plan("1..4"));
             var ending = new Campaign(search, log, none, Optional.empty()).run();
             assertThat(ending).isEqualTo(Campaign.Ending.ALL);
             assertThat(search.summary().runCount()).isEqualTo(4);
@@ -149,7 +148,7 @@ class RunLogTest {
     private static String search(Path file, String seeds) throws IOException {
         try (var log = RunLog.open(file)) {
             var plan = Lossy.plan(seeds);
-            var search = new Search(plan, Optional.empty(), List.of());
+            var search = Lossy.search(plan);
             var ending = new Campaign(search, log, new LocalEngine(1), Optional.empty()).run();
             return new SearchReport(search, ending, "test").json();
         }

@@ -268,11 +268,14 @@ public final class JsonSchema {
                 continue;
             }
             properties.put(component.name(), property(component));
-            if (!component.formerly().isEmpty()) {
-                properties.put(component.formerly(), formerProperty(component));
-                var both = List.of(component.name(), component.formerly());
-                conditions.add(object("not", object("required", both)));
-            }
+            FormerKeys.CURRENT_PATHS.forEach((former, current) -> {
+                if (current.equals("programs." + component.name())) {
+                    var key = former.substring(former.indexOf('.') + 1);
+                    properties.put(key, formerProperty(component));
+                    conditions.add(
+                            object("not", object("required", List.of(component.name(), key))));
+                }
+            });
             if (!component.table().isEmpty()) {
                 var file =
                         object(

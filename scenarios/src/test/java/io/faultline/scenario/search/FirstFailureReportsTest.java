@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,7 +32,7 @@ class FirstFailureReportsTest {
         var engine = new LocalEngine(threads);
         var timelines = new FirstFailureReports(place, "test");
         engine.showTo(timelines::writeIfFirstFailure);
-        var search = new Search(Lossy.plan("1..40"), Optional.empty(), List.of());
+        var search = Lossy.search(Lossy.plan("1..40"));
         try (var log = RunLog.open(folder.resolve(threads + ".ndjson"))) {
             var ending = new Campaign(search, log, engine, Optional.empty()).run();
             var report = new SearchReport(search, ending, "test");
@@ -65,7 +64,7 @@ class FirstFailureReportsTest {
     void aFailureThatWasWrittenButNotCountedIsReportedAfterAnInterrupt() throws IOException {
         var engine = new LocalEngine(1);
         var timelines = new FirstFailureReports(folder, "test");
-        var search = new Search(Lossy.plan("1..40"), Optional.empty(), List.of());
+        var search = Lossy.search(Lossy.plan("1..40"));
         try (var log = RunLog.open(folder.resolve("runs.ndjson"))) {
             var campaign = new Campaign(search, log, engine, Optional.empty());
             var failures = new ArrayList<Long>();
@@ -99,11 +98,10 @@ class FirstFailureReportsTest {
     @ValueSource(booleans = {true, false})
     void aFailureBehindAMissingRunFailsASearchThatRanOutOfTime(boolean hasFailed)
             throws IOException {
-        var search = new Search(Lossy.plan("1..40"), Optional.empty(), List.of());
+        var search = Lossy.search(Lossy.plan("1..40"));
         var engine = new LocalEngine(1);
         try (var log = RunLog.open(folder.resolve("runs.ndjson"))) {
-            var tasks =
-                    new Search(search.plan(), Optional.empty(), List.of()).nextRound().iterator();
+            var tasks = Lossy.search(search.plan()).nextRound().iterator();
             tasks.next();
             engine.run(
                     tasks,

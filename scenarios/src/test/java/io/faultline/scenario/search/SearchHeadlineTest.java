@@ -16,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -123,7 +122,7 @@ class SearchHeadlineTest {
     }
 
     private SearchReport report() {
-        var search = new Search(Lossy.plan("1..40"), Optional.empty(), List.of());
+        var search = Lossy.search(Lossy.plan("1..40"));
         var summary =
                 RecordCopier.in(
                         search.summary(), "exitCodes", exitCodes, "groups", groups, "found", found);

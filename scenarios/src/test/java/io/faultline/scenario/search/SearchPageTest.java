@@ -187,7 +187,7 @@ class SearchPageTest {
                         Optional.empty(),
                         Strategy.RANDOM);
         try (var log = RunLog.open(folder.resolve(fileCount++ + ".ndjson"))) {
-            var search = new Search(plan, Optional.empty(), List.of());
+            var search = Lossy.search(plan);
             var ending =
                     new Campaign(search, log, new LocalEngine(threads), Optional.empty()).run();
             return new SearchReport(search, ending, "test");

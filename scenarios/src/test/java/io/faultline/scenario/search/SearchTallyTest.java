@@ -17,9 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The progress line of a search counts every run that has finished.
@@ -47,7 +45,7 @@ class SearchTallyTest {
     private SearchTally search(Map<String, String> settings) throws IOException {
         var plan = Lossy.plan(Lossy.scenario(settings), Seeds.parse("1..4"));
         try (var log = RunLog.open(folder.resolve("runs.ndjson"))) {
-            var search = new Search(plan, Optional.empty(), List.of());
+            var search = Lossy.search(plan);
             var campaign = new Campaign(search, log, new SlowFirstSeed(), plan.budget());
             var tally = new SearchTally(search, log);
             campaign.showTo(tally::add);

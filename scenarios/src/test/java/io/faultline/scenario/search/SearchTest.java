@@ -290,7 +290,7 @@ class SearchTest {
 
     private SearchReport search(Search.Plan plan, Engine engine) throws IOException {
         try (var log = RunLog.open(folder.resolve("runs" + files++ + ".ndjson"))) {
-            var search = new Search(plan, Optional.empty(), List.of());
+            var search = Lossy.search(plan);
             var ending = new Campaign(search, log, engine, plan.budget()).run();
             return new SearchReport(search, ending, "test");
         }

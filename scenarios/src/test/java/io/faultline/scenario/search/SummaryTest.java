@@ -173,7 +173,7 @@ class SummaryTest {
     }
 
     private static SearchSummary inOrder(List<RunRecord> records) {
-        var search = new Search(PLAN, Optional.empty(), List.of());
+        var search = Lossy.search(PLAN);
         records.forEach(search::onWholeResult);
         return search.summary();
     }
