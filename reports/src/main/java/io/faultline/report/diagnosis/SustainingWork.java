@@ -47,9 +47,9 @@ final class SustainingWork {
                 traffic.stream().anyMatch(it -> hasOutgrownTimeout(it, onset, slowNanos));
     }
 
-    /// A server with a timeout of its own hides its queue, because it always responds after the
-    /// same time. But its responses have slowed down step by step to that time, while those of a
-    /// server that is stuck jump to it.
+    /// A server with its own timeout hides its queue, because it always responds after the same
+    /// time. But its responses have slowed down step by step to that time, while those of a server
+    /// that is stuck jump to it.
     private boolean hasOutgrownTimeout(DependencyTraffic dependency, long onset, long slowNanos) {
         var waits =
                 responseTimes(dependency, new Interval(onset, period.to()))

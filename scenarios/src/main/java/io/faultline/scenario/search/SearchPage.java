@@ -107,7 +107,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             html.write(
                     "<p class=\"note\">The metrics of clients, detection, recovery, measure and"
                             + " thresholds cover %s. The others cover a sample of %s; search with"
-                            + " <code>--samples</code> to measure them in every run.</p>\n",
+                            + " <code>--samples</code> to measure and diagnose every run.</p>\n",
                     Quantity.count(measured, "run"), Quantity.count(sampled));
         }
     }

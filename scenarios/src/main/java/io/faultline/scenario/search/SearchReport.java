@@ -538,7 +538,12 @@ public record SearchReport(
         }
         if (!summary.found().isEmpty()) {
             lines.add("");
-            lines.add("other findings (--strict fails on these)");
+            lines.add(
+                    "other findings (--strict fails on these%s)"
+                            .formatted(
+                                    summary.metrics().partial().isEmpty()
+                                            ? ""
+                                            : "; --samples diagnoses every clean seed"));
             for (var seen : unexpectedFindings()) {
                 lines.add(
                         "  %s × %s, e.g. seed %s: %s"
