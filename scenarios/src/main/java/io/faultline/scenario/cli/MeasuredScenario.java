@@ -134,7 +134,7 @@ record MeasuredScenario(
                 silences instanceof Exponential
                         ? StrictMath.exp(-longest / silences.mean())
                         : MeasuredTail.of(silences)
-                                .map(it -> it.survival(longest, it.shape()))
+                                .map(it -> it.fit().survival(longest))
                                 .orElse(0.0);
         return RateBudget.strictestFor(share * perSecond() * nodes * Duration.ofDays(1).toSeconds())
                 .period();

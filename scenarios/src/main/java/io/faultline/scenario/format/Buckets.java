@@ -70,6 +70,6 @@ record Buckets(NavigableMap<Double, Double> cumulative) {
                                             : share + " of the values",
                                     Quantity.time(Math.round(points.getLast().value()))));
         }
-        return new Percentiles(points, isCounted ? Math.round(total) : 0);
+        return new Percentiles(points, isCounted ? Math.round(total) : 0, true, 0);
     }
 }

@@ -71,6 +71,9 @@ final class Distributions {
         }
     }
 
+    /// The argument of `empirical` that makes its percentiles the bounds of buckets.
+    private static final String UNIFORM_BETWEEN = "between=uniform";
+
     private static final Form EMPIRICAL =
             new Form("empirical", List.of(), v -> new Empirical(Arrays.stream(v).boxed().toList()));
 
@@ -177,14 +180,7 @@ final class Distributions {
             case Geometric(double chance, double each) ->
                     "geometric(chance=" + percent(chance) + ",each=" + time(each) + ")";
             case OwnDistribution own -> Own.text((Record) own);
-            case Percentiles(var points, long count) ->
-                    points.stream()
-                            .map(it -> "p" + Numbers.plain(it.percent()) + "=" + time(it.value()))
-                            .collect(
-                                    Collectors.joining(
-                                            ",",
-                                            "empirical(",
-                                            count == 0 ? ")" : ",count=" + count + ")"));
+            case Percentiles it -> print(it);
             case Histogram histogram ->
                     IntStream.range(0, histogram.bars().size())
                             .mapToObj(i ->
@@ -193,6 +189,23 @@ final class Distributions {
                                             + histogram.count(i))
                             .collect(Collectors.joining(",", "empirical(", ")"));
         };
+    }
+
+    private static String print(Percentiles data) {
+        var arguments = new ArrayList<String>();
+        data.points()
+                .forEach(it ->
+                        arguments.add("p" + Numbers.plain(it.percent()) + "=" + time(it.value())));
+        if (data.count() > 0) {
+            arguments.add("count=" + data.count());
+        }
+        if (data.areBuckets()) {
+            arguments.add(UNIFORM_BETWEEN);
+        }
+        if (data.shape() > 0) {
+            arguments.add("shape=" + Numbers.plain(data.shape()));
+        }
+        return "empirical(" + String.join(",", arguments) + ")";
     }
 
     private static Form form(String name) {
@@ -260,11 +273,14 @@ final class Distributions {
     private static Percentiles percentiles(String text, List<String> arguments) {
         var points = new ArrayList<Percentiles.Point>();
         long count = 0;
+        double shape = 0;
         for (var argument : arguments) {
             var parts = argument.split("\\s*=\\s*", 2);
             if (parts.length == 2 && "count".equals(parts[0]) && parts[1].matches("\\d{1,18}")) {
                 count = Long.parseLong(parts[1]);
-            } else {
+            } else if (parts.length == 2 && "shape".equals(parts[0])) {
+                shape = number("shape", parts[1]);
+            } else if (!UNIFORM_BETWEEN.equals(argument)) {
                 points.add(
                         new Percentiles.Point(
                                 percentOf(parts.length == 2 ? parts[0] : "", argument),
@@ -275,7 +291,7 @@ final class Distributions {
                 Comparator.comparingDouble(Percentiles.Point::percent)
                         .thenComparingDouble(Percentiles.Point::value));
         try {
-            return new Percentiles(points, count);
+            return new Percentiles(points, count, arguments.contains(UNIFORM_BETWEEN), shape);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(text + ": " + e.getMessage(), e);
         }

@@ -101,7 +101,7 @@ final class LocustStatistics implements LatencyFormat {
                 PercentileCurve.merge(
                         chosen.stream()
                                 .map(row ->
-                                        LastSegment.fill(
+                                        PercentileList.compared(
                                                 file, percentilesOf(row, columns), meanNanos(row)))
                                 .toList());
         long failures =

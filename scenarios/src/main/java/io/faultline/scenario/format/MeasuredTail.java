@@ -4,65 +4,60 @@ import io.faultline.kernel.random.Distribution;
 import io.faultline.kernel.random.Empirical;
 import io.faultline.kernel.random.Histogram;
 import io.faultline.kernel.random.Percentiles;
-
-import org.apache.commons.math3.distribution.ChiSquaredDistribution;
+import io.faultline.kernel.random.Percentiles.Point;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 
-/// A Pareto tail that continues measured values beyond their maximum. Its shape is Hill's estimate
-/// from the largest of them (_A simple general approach to inference about the tail of a
-/// distribution_, Annals of Statistics 3(5), 1975).
+/// What measured durations say about the share that is longer than a time: their counts, and a
+/// [ParetoFit] for what lies beyond them.
 ///
-/// @param count the number of measured values
-/// @param largestCount how many of them lie above `threshold`
+/// @param count the number of values; if that is unknown, the least that the data allow
+/// @param above how many values exceed each that the data state
 public record MeasuredTail(
-        Distribution data, long count, int largestCount, double threshold, double shape) {
+        Distribution data, long count, NavigableMap<Double, Double> above, ParetoFit fit) {
 
-    private static final int MIN_LARGEST = 10;
-    private static final int MAX_LARGEST = 100;
+    /// The points that stand for single values under `tail=pareto` differ by this share of all
+    /// values, or in the tail by this factor in the number above them.
+    private static final double BODY_STEP = 0.005;
 
-    /// The share of all values from which the shape is estimated, within these limits.
-    private static final double LARGEST_SHARE = 0.1;
-
-    /// Equal values, as of a coarse clock, would give an infinite shape.
-    private static final double MAX_SHAPE = 20;
-
-    /// A percentile is assumed to have this many values above it, if their number is not given.
-    private static final int VALUES_PER_PERCENTILE = 10;
-
-    private static final int BODY_POINTS = 200;
-    private static final int POINTS_PER_DECADE = 8;
+    private static final double TAIL_STEP = 0.9;
 
     /// Empty for a formula, and for a single value.
     public static Optional<MeasuredTail> of(Distribution data) {
-        long count =
-                switch (data) {
-                    case Empirical it -> it.values().size();
-                    case Histogram it -> it.bars().getLast().rank();
-                    case Percentiles it -> it.count() > 0 ? it.count() : assumedCount(it);
-                    default -> 0;
-                };
-        int largest =
-                (int)
-                        Math.min(
-                                count / 2,
-                                Math.clamp(
-                                        (long) (count * LARGEST_SHARE), MIN_LARGEST, MAX_LARGEST));
-        if (largest == 0) {
+        var above = new TreeMap<Double, Double>();
+        long count;
+        switch (data) {
+            case Empirical(var values) -> {
+                count = values.size();
+                for (int i = 0; i < count; i++) {
+                    above.put(values.get(i), count - i - 1.0);
+                }
+            }
+            case Histogram(var bars) -> {
+                count = bars.getLast().rank();
+                bars.forEach(it -> above.put(it.value(), (double) count - it.rank()));
+            }
+            case Percentiles it -> {
+                count = it.count() > 0 ? it.count() : leastCount(it);
+                it.points()
+                        .forEach(point ->
+                                above.put(point.value(), count * (1 - point.percent() / 100)));
+            }
+            default -> count = 0;
+        }
+        if (count < 2) {
             return Optional.empty();
         }
-        double threshold = Math.max(1, valueFromTop(data, count, largest));
-        double sum = 0;
-        for (int i = 0; i < largest; i++) {
-            sum += StrictMath.log(Math.max(1, valueFromTop(data, count, i) / threshold));
-        }
+        var fit = ParetoFit.of(above, count, !(data instanceof Percentiles));
         return Optional.of(
-                new MeasuredTail(
-                        data, count, largest, threshold, Math.min(MAX_SHAPE, largest / sum)));
+                new MeasuredTail(data, count, Collections.unmodifiableNavigableMap(above), fit));
     }
 
     /// The measured distributions among some settings, by their paths.
@@ -76,61 +71,72 @@ public record MeasuredTail(
         return tails;
     }
 
-    static long assumedCount(Percentiles data) {
+    /// At least one value lies above the highest percentile.
+    private static long leastCount(Percentiles data) {
         double highest =
                 data.points().stream()
-                        .mapToDouble(Percentiles.Point::percent)
+                        .mapToDouble(Point::percent)
                         .filter(it -> it < 100)
                         .max()
                         .orElse(0);
-        return Math.round(VALUES_PER_PERCENTILE * 100 / (100 - highest));
+        return Math.round(100 / (100 - highest));
     }
 
-    private static double valueFromTop(Distribution data, long count, int position) {
-        return data.quantile(1 - (position + 0.5) / count);
+    public boolean isCountKnown() {
+        return !(data instanceof Percentiles it) || it.count() > 0;
     }
 
-    /// The largest value that was measured, or the last bound of an open histogram.
+    /// The largest value that was measured, or the last bound of a histogram that has any.
     public double end() {
-        return Double.isFinite(data.max())
-                ? data.max()
-                : ((Percentiles) data).points().getLast().value();
+        return above.lastKey();
     }
 
-    /// The least shape that the data allow, at 97.5% confidence.
-    public double heaviestShape() {
-        return shape
-                * new ChiSquaredDistribution(null, 2.0 * largestCount)
-                        .inverseCumulativeProbability(0.025)
-                / (2.0 * largestCount);
+    /// The most values that can be longer than a time.
+    public double mostAbove(double nanos) {
+        var stated = above.floorEntry(nanos);
+        return stated == null ? count : stated.getValue();
     }
 
-    /// The share of values above one that is not below the threshold, for a shape.
-    public double survival(double value, double assumedShape) {
-        return (double) largestCount / count * StrictMath.pow(value / threshold, -assumedShape);
-    }
-
-    /// The data with this tail. No value becomes smaller.
-    Percentiles extended() {
-        var points = new ArrayList<>(List.of(new Percentiles.Point(0, data.min())));
-        double step = StrictMath.pow(10, -1.0 / POINTS_PER_DECADE);
-        double above = 1;
-        while (above * count > 0.5) {
-            above = Math.max(above - 1.0 / BODY_POINTS, above * step);
-            double fitted =
-                    above * count < largestCount
-                            ? threshold * StrictMath.pow(above * count / largestCount, -1 / shape)
-                            : 0;
-            points.add(
-                    new Percentiles.Point(
-                            100 * (1 - above),
-                            Math.rint(Math.max(fitted, data.quantile(1 - above)))));
+    /// The fewest values that can be longer than a time.
+    public double fewestAbove(double nanos) {
+        if (!(data instanceof Percentiles)) {
+            return mostAbove(nanos);
         }
-        // The last two points give the shape.
-        points.add(
-                new Percentiles.Point(
-                        100 * (1 - above * step),
-                        Math.rint(points.getLast().value() * StrictMath.pow(step, -1 / shape))));
-        return new Percentiles(points, count);
+        var stated = above.ceilingEntry(nanos);
+        return stated == null ? 0 : stated.getValue();
+    }
+
+    /// The data, continued beyond their end with the fitted shape.
+    Percentiles extended() {
+        double last = 100 * (1 - 0.5 / count);
+        var points = new ArrayList<Point>();
+        if (data instanceof Percentiles stated) {
+            stated.points().stream().filter(it -> it.percent() < 100).forEach(points::add);
+        } else {
+            points.addAll(pointsOfValues());
+        }
+        if (Double.isFinite(data.max())) {
+            points.add(
+                    new Point(
+                            Math.max(last, points.isEmpty() ? 0 : points.getLast().percent()),
+                            end()));
+        }
+        return new Percentiles(
+                points,
+                isCountKnown() ? count : 0,
+                data instanceof Percentiles it && it.areBuckets(),
+                Math.max(Percentiles.MIN_SHAPE, fit.shape()));
+    }
+
+    private List<Point> pointsOfValues() {
+        var points = new ArrayList<>(List.of(new Point(0, data.min())));
+        double next = count;
+        for (var it : above.headMap(end()).entrySet()) {
+            if (it.getValue() <= next) {
+                points.add(new Point(100 * (1 - it.getValue() / count), it.getKey()));
+                next = Math.max(it.getValue() - BODY_STEP * count, it.getValue() * TAIL_STEP);
+            }
+        }
+        return points;
     }
 }

@@ -13,6 +13,8 @@ import java.util.OptionalDouble;
 /// Turns the percentiles that a file lists, in any order, into a distribution.
 final class PercentileList {
 
+    private static final double MEAN_TOLERANCE = 0.2;
+
     private PercentileList() {}
 
     /// The only series of those chosen. Percentiles, unlike counts, cannot be added.
@@ -51,7 +53,19 @@ final class PercentileList {
         if (sorted.getLast().percent() < 100) {
             file.note("the tail above %s is extrapolated".formatted(describe(sorted.getLast())));
         }
-        return LastSegment.fill(file, distribution, mean);
+        return compared(file, distribution, mean);
+    }
+
+    /// Notes a mean of the file that the interpolation misses by far.
+    static Percentiles compared(LatencyFile file, Percentiles stated, OptionalDouble mean) {
+        if (mean.isPresent() && Math.abs(stated.mean() / mean.getAsDouble() - 1) > MEAN_TOLERANCE) {
+            file.note(
+                    "its percentiles imply a mean of %s, but its own is %s; export more percentiles, or the values"
+                            .formatted(
+                                    Quantity.time(Math.round(stated.mean())),
+                                    Quantity.time(Math.round(mean.getAsDouble()))));
+        }
+        return stated;
     }
 
     /// The percent of a fraction, without the rounding error of a multiplication.

@@ -106,7 +106,7 @@ final class WrkRun {
                     "is cut off; save wrk's whole output, from 'Thread Stats' to 'Requests/sec'");
         }
         table.summary().add(100, Math.max(maxNanos, table.summary().highest()), 0);
-        return LastSegment.fill(file, table.summary().toPercentiles(requests), meanNanos);
+        return PercentileList.compared(file, table.summary().toPercentiles(requests), meanNanos);
     }
 
     /// The time in which a number of requests was measured: wrk2 discards those of its calibration.

@@ -115,7 +115,7 @@ final class RateCaveats {
 
     private static String paretoTail(MeasuredTail tail) {
         return "a Pareto tail of shape "
-                + BigDecimal.valueOf(tail.shape()).round(new MathContext(2)).toPlainString();
+                + BigDecimal.valueOf(tail.fit().shape()).round(new MathContext(2)).toPlainString();
     }
 
     private static String beyondData(

@@ -23,6 +23,7 @@ import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Renewal;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.format.MeasuredTail;
+import io.faultline.scenario.format.Shares;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -145,58 +146,7 @@ record SilenceSource(
                 || fault instanceof DomainOutage;
     }
 
-    /// The share of them that last longer than a time.
     Estimate survival(double nanos) {
-        double share = shareAbove(nanos);
-        if (tail.isEmpty()) {
-            return Estimate.exactly(share);
-        }
-        var fit = tail.get();
-        var counted = Estimate.ofCount(share * fit.count(), ERROR).times(1.0 / fit.count());
-        if (nanos <= fit.threshold()
-                || nanos < fit.end() && share * fit.count() >= fit.largestCount() / 2.0) {
-            return counted;
-        }
-        double fitted = fit.survival(nanos, fit.shape());
-        double error = Estimate.ofCount(fit.largestCount(), ERROR).high() / fit.largestCount();
-        var extrapolated =
-                new Estimate(
-                        0,
-                        fitted,
-                        error * fitted,
-                        error * fit.survival(nanos, fit.heaviestShape()));
-        if (nanos < fit.end()) {
-            return counted.atLeast(Estimate.atMost(fitted));
-        }
-        // The last values may be outliers, and then begin a tail that lies above the fitted one.
-        double last =
-                Math.max(shareAbove(fit.end()), 1.0 / fit.count())
-                        * StrictMath.pow(nanos / fit.end(), -fit.shape());
-        return extrapolated.atLeast(
-                new Estimate(
-                        0,
-                        Math.max(share, last),
-                        Math.max(share, last),
-                        Estimate.ofCount(1, ERROR).high() * last));
-    }
-
-    private double shareAbove(double nanos) {
-        if (nanos >= length.max()) {
-            return 0;
-        }
-        if (nanos < length.min()) {
-            return 1;
-        }
-        double low = StrictMath.log(LEAST_SHARE);
-        double high = 0;
-        for (int i = 0; i < BISECTIONS; i++) {
-            double middle = (low + high) / 2;
-            if (length.quantile(-StrictMath.expm1(middle)) > nanos) {
-                low = middle;
-            } else {
-                high = middle;
-            }
-        }
-        return StrictMath.exp(high);
+        return Estimate.exactly(Shares.above(length, nanos));
     }
 }
