@@ -1,5 +1,6 @@
 # The default failure handling of real systems. The record Preset documents the keys, and Formula the expressions after =.
 cassandra:
+  system: Cassandra
   about: Apache Cassandra, whose nodes detect failures from the intervals between gossip updates
   version: "5.0.9"
   sources:
@@ -17,6 +18,8 @@ cassandra:
   parameters:
     phi_convict_threshold: { is: "8" }
     cassandra.max_local_pause_in_ms: { is: 5s, unit: ms, or: [maxLocalPause] }
+  limits:
+    - { setting: phi_convict_threshold, least: "5", most: "16", otherwise: exits, source: https://github.com/apache/cassandra/blob/HEAD/src/java/org/apache/cassandra/config/DatabaseDescriptor.java }
   protocol:
     detector:
       kind: gossip
@@ -24,6 +27,7 @@ cassandra:
     suspicion: { healing: by-heartbeat, ownPause: { longer: = cassandra.max_local_pause_in_ms, quiet: = cassandra.max_local_pause_in_ms } }
     quorum: ungated
 ceph:
+  system: Ceph
   about: Ceph OSDs, which probe each other and whose data is copied elsewhere ten minutes after they go down
   version: "18.2.7"
   sources:
@@ -50,6 +54,8 @@ ceph:
     osd_mon_report_interval: { is: 5s, unit: s, or: [reportInterval] }
     mon_osd_min_down_reporters: { is: "2" }
     mon_osd_down_out_interval: { is: 600s, unit: s, or: [downOutInterval] }
+  limits:
+    - { setting: osd_heartbeat_interval, least: 1s, most: 60s, otherwise: rejects, source: https://github.com/ceph/ceph/blob/HEAD/src/common/options/global.yaml.in }
   protocol:
     detector:
       kind: connections
@@ -69,6 +75,7 @@ ceph:
     members: { declaredFailed: step-down, patience: { times: 5, within: 10m } }
     recovery: { brakes: { alive: 75%, notWhole: rack } }
 consul:
+  system: Consul
   about: Consul agents, which probe each other in turn (memberlist, LAN settings)
   version: memberlist 0.6.0
   sources:
@@ -104,6 +111,7 @@ consul:
     quorum: ungated
     members: { declaredFailed: refute }
 elasticsearch:
+  system: Elasticsearch
   about: Elasticsearch data nodes, which the master checks
   version: "9.1.0"
   sources:
@@ -125,6 +133,9 @@ elasticsearch:
     cluster.fault_detection.follower_check.interval: { is: 1s, unit: ms, or: [interval] }
     cluster.fault_detection.follower_check.timeout: { is: 10s, unit: ms, or: [timeout] }
     cluster.fault_detection.follower_check.retry_count: { is: "3", or: [retryCount] }
+  limits:
+    - { setting: cluster.fault_detection.follower_check.interval, least: 100ms, otherwise: exits, source: https://github.com/elastic/elasticsearch/blob/HEAD/server/src/main/java/org/elasticsearch/cluster/coordination/FollowersChecker.java }
+    - { setting: cluster.fault_detection.follower_check.timeout, least: 1ms, otherwise: exits, source: https://github.com/elastic/elasticsearch/blob/HEAD/server/src/main/java/org/elasticsearch/cluster/coordination/FollowersChecker.java }
   protocol:
     detector:
       kind: connections
@@ -134,6 +145,7 @@ elasticsearch:
     members: { noQuorum: { reaction: refuse-writes, silence: = cluster.fault_detection.follower_check.retry_count * cluster.fault_detection.follower_check.timeout + 2s } }
     recovery: { brakes: { perNode: 2 } }
 etcd:
+  system: etcd
   about: etcd members, which elect a leader
   version: "3.6.14"
   sources:
@@ -141,7 +153,7 @@ etcd:
     - https://github.com/etcd-io/etcd/blob/v3.6.14/server/embed/config.go#L1270
     - https://etcd.io/docs/latest/tuning
   noticed: 1900ms
-  documented: "election timeout 1000 ms: a follower starts an election after 10 to 19 ticks of 100 ms, the first of which is partial; etcd refuses to start with an election timeout above 50 s"
+  documented: "election timeout 1000 ms: a follower starts an election after 10 to 19 ticks of 100 ms, the first of which is partial"
   decides:
     - what: "a follower starts an election after a random 10 to 19 whole ticks without hearing from its leader"
       lines: [https://github.com/etcd-io/raft/blob/v3.6.0/raft.go#L2045]
@@ -155,10 +167,14 @@ etcd:
   parameters:
     heartbeat-interval: { is: 100ms, unit: ms }
     election-timeout: { is: 1s, unit: ms }
+  limits:
+    - { setting: heartbeat-interval, least: 1ms, otherwise: exits, source: https://github.com/etcd-io/etcd/blob/HEAD/server/embed/config.go }
+    - { setting: election-timeout, least: 5 * heartbeat-interval, most: 50s, otherwise: exits, source: https://github.com/etcd-io/etcd/blob/HEAD/server/embed/config.go }
   protocol:
     leadership: { kind: election, heartbeat: = heartbeat-interval, timeout: = election-timeout // heartbeat-interval * heartbeat-interval .. 2 * election-timeout // heartbeat-interval * heartbeat-interval, preVote: true, loyalty: = election-timeout, resign: = 1.5 * election-timeout, tick: = heartbeat-interval }
   withClients: { noQuorum: { reaction: refuse-all, heartbeat: = election-timeout / 2, silence: = 1.5 * election-timeout } }
 hazelcast:
+  system: Hazelcast
   about: Hazelcast members, of which the oldest removes failed members
   version: "5.5.0"
   sources:
@@ -180,6 +196,8 @@ hazelcast:
   parameters:
     hazelcast.heartbeat.interval.seconds: { is: 5s, unit: s, or: [heartbeatInterval] }
     hazelcast.max.no.heartbeat.seconds: { is: 60s, unit: s, or: [maxNoHeartbeat] }
+  limits:
+    - { setting: hazelcast.heartbeat.interval.seconds, least: 1s, otherwise: adjusts, source: https://github.com/hazelcast/hazelcast/blob/HEAD/hazelcast/src/main/java/com/hazelcast/internal/cluster/impl/ClusterHeartbeatManager.java }
   protocol:
     detector:
       kind: connections
@@ -190,6 +208,7 @@ hazelcast:
     members: { noQuorum: { reaction: refute, heartbeat: = hazelcast.heartbeat.interval.seconds, silence: = hazelcast.max.no.heartbeat.seconds }, returns: by-merging }
     recovery: { brakes: { perNode: 10 } }
 hdfs:
+  system: HDFS
   about: HDFS DataNodes, whose blocks are copied when they are declared dead
   version: "3.4.3"
   sources:
@@ -210,11 +229,15 @@ hdfs:
     dfs.heartbeat.interval: { is: 3s, unit: s, or: [heartbeatInterval] }
     dfs.namenode.avoid.write.stale.datanode: { is: "false" }
     dfs.namenode.stale.datanode.interval: { is: 30s, unit: ms, or: [staleInterval] }
+  limits:
+    - { setting: dfs.namenode.stale.datanode.interval, least: 3 * dfs.heartbeat.interval, otherwise: adjusts, source: https://github.com/apache/hadoop/blob/HEAD/hadoop-hdfs-project/hadoop-hdfs/src/main/java/org/apache/hadoop/hdfs/server/blockmanagement/DatanodeManager.java }
+    - { setting: dfs.namenode.stale.datanode.interval, most: 2 * dfs.namenode.heartbeat.recheck-interval + 10 * dfs.heartbeat.interval, otherwise: advises, source: https://github.com/apache/hadoop/blob/HEAD/hadoop-hdfs-project/hadoop-hdfs/src/main/java/org/apache/hadoop/hdfs/server/blockmanagement/DatanodeManager.java }
   protocol:
     detector: { kind: heartbeat-timeout, heartbeat: = dfs.heartbeat.interval, suspect: = 2 * dfs.namenode.heartbeat.recheck-interval + 10 * dfs.heartbeat.interval, failure: = 2 * dfs.namenode.heartbeat.recheck-interval + 10 * dfs.heartbeat.interval, check: = dfs.namenode.heartbeat.recheck-interval at most dfs.namenode.stale.datanode.interval if dfs.namenode.avoid.write.stale.datanode }
     suspicion: { healing: by-heartbeat }
     quorum: ungated
 kafka-brokers:
+  system: Kafka
   about: Apache Kafka brokers, which the controller fences when their lease expires
   version: "4.0.0"
   sources:
@@ -233,11 +256,14 @@ kafka-brokers:
   parameters:
     broker.session.timeout.ms: { is: 9s, unit: ms, or: [sessionTimeout] }
     broker.heartbeat.interval.ms: { is: 2s, unit: ms, or: [heartbeatInterval] }
+  limits:
+    - { setting: broker.session.timeout.ms, least: 2 * broker.heartbeat.interval.ms, otherwise: advises, source: https://github.com/apache/kafka/blob/HEAD/core/src/main/scala/kafka/server/KafkaConfig.scala }
   protocol:
     detector: { kind: heartbeat-timeout, heartbeat: = broker.heartbeat.interval.ms, suspect: = broker.session.timeout.ms, failure: = broker.session.timeout.ms, check: = broker.session.timeout.ms / 8 }
     suspicion: { healing: by-heartbeat }
     quorum: ungated
 kubernetes:
+  system: Kubernetes
   about: Kubernetes nodes, whose pods are moved five minutes after the node becomes unreachable
   version: "1.32 and later"
   sources:
@@ -261,12 +287,17 @@ kubernetes:
     nodeLeaseDurationSeconds: { is: 40s, unit: s }
     node-monitor-period: { is: 5s, unit: s }
     tolerationSeconds: { is: 300s, unit: s }
+  limits:
+    # 45 s is the sum of the two timeouts of the HTTP/2 health check, at their defaults.
+    - { setting: node-monitor-grace-period, least: 45s, otherwise: advises, source: https://github.com/kubernetes/kubernetes/blob/HEAD/pkg/controller/nodelifecycle/config/v1alpha1/defaults.go }
+    - { setting: nodeLeaseDurationSeconds, least: 1s, otherwise: exits, source: https://github.com/kubernetes/kubernetes/blob/HEAD/pkg/kubelet/apis/config/validation/validation.go }
   protocol:
     detector: { kind: heartbeat-timeout, heartbeat: = nodeLeaseDurationSeconds / 4, suspect: = node-monitor-grace-period, failure: = node-monitor-grace-period + tolerationSeconds, check: = node-monitor-period }
     suspicion: { healing: by-heartbeat }
     quorum: ungated
     recovery: { brakes: { rate: 6/m } }
 mongodb:
+  system: MongoDB
   about: a MongoDB replica set, which elects a primary
   version: "8.0.32"
   sources:
@@ -286,10 +317,14 @@ mongodb:
   parameters:
     electionTimeoutMillis: { is: 10s, unit: ms, or: [electionTimeout] }
     heartbeatIntervalMillis: { is: 2s, unit: ms, or: [heartbeatInterval] }
+  limits:
+    - { setting: electionTimeoutMillis, least: 1ms, otherwise: rejects, source: https://github.com/mongodb/mongo/blob/HEAD/src/mongo/db/repl/repl_set_config.idl }
+    - { setting: heartbeatIntervalMillis, least: 1ms, otherwise: rejects, source: https://github.com/mongodb/mongo/blob/HEAD/src/mongo/db/repl/repl_set_config.idl }
   protocol:
     leadership: { kind: election, heartbeat: = electionTimeoutMillis / 2 at most heartbeatIntervalMillis, timeout: = electionTimeoutMillis .. 1.15 * electionTimeoutMillis, preVote: true, resign: = electionTimeoutMillis }
   withClients: { noQuorum: { reaction: refuse-writes, heartbeat: = electionTimeoutMillis / 2 at most heartbeatIntervalMillis, silence: = electionTimeoutMillis } }
 orleans:
+  system: Orleans
   about: Orleans silos, which probe each other and vote to declare a silo dead
   version: "10.2.2"
   sources:
@@ -322,6 +357,7 @@ orleans:
     quorum: ungated
     members: { declaredFailed: exit, returns: as-new, restart: 10s }
 patroni:
+  system: Patroni
   about: PostgreSQL with Patroni, whose leader holds a lock in a store
   version: "4.1.4"
   sources:
@@ -342,9 +378,15 @@ patroni:
     ttl: { is: 30s, unit: s }
     loop_wait: { is: 10s, unit: s }
     retry_timeout: { is: 10s, unit: s }
+  limits:
+    - { setting: ttl, least: 20s, otherwise: adjusts, source: https://github.com/patroni/patroni/blob/HEAD/patroni/config.py }
+    - { setting: ttl, least: loop_wait + 2 * retry_timeout, otherwise: adjusts, source: https://github.com/patroni/patroni/blob/HEAD/patroni/config.py }
+    - { setting: loop_wait, least: 1s, otherwise: adjusts, source: https://github.com/patroni/patroni/blob/HEAD/patroni/config.py }
+    - { setting: retry_timeout, least: 3s, otherwise: adjusts, source: https://github.com/patroni/patroni/blob/HEAD/patroni/config.py }
   protocol:
     leadership: { kind: lease, lasts: = ttl at least 20s, renew: = ttl - 2 * retry_timeout at least 1s at most loop_wait, ask: 500ms, valid: = loop_wait + retry_timeout at most ttl - retry_timeout at least 10s }
 pekko:
+  system: Pekko
   about: Apache Pekko Cluster with its split-brain resolver, which keeps the majority
   version: "1.7.0"
   sources:
@@ -366,11 +408,15 @@ pekko:
     min-std-deviation: { is: 100ms, unit: ms }
     acceptable-heartbeat-pause: { is: 3s, unit: ms }
     stable-after: { is: 20s, unit: ms }
+  limits:
+    # 7 s is for five members, the smallest size with a recommendation.
+    - { setting: stable-after, least: 7s, otherwise: advises, source: https://github.com/apache/pekko/blob/HEAD/docs/src/main/paradox/split-brain-resolver.md }
   protocol:
     detector: { kind: phi-accrual, heartbeat: = heartbeat-interval, threshold: = threshold, window: 1000, deviation: = min-std-deviation, pause: = acceptable-heartbeat-pause, confirm: = stable-after, check: 1s, watch: full-mesh }
     members: { noQuorum: { reaction: exit, silence: = 5s + stable-after }, returns: as-new, restart: 10m }
     leadership: { kind: fixed, placement: with-majority }
 rabbitmq:
+  system: RabbitMQ
   about: RabbitMQ nodes, which exchange Erlang net ticks
   version: "4.2.9"
   sources:
@@ -390,6 +436,8 @@ rabbitmq:
   parameters:
     net_ticktime: { is: 60s, unit: s }
     net_tickintensity: { is: "4" }
+  limits:
+    - { setting: net_tickintensity, least: "4", most: "1000", otherwise: adjusts, source: https://github.com/erlang/otp/blob/HEAD/lib/kernel/doc/kernel_app.md }
   protocol:
     detector:
       kind: connections
@@ -397,6 +445,7 @@ rabbitmq:
     suspicion: { healing: by-heartbeat }
     quorum: ungated
 redis-sentinel:
+  system: Redis Sentinel
   about: Redis masters, which sentinels probe every second; the shards also act as the sentinels
   version: "7.4.1"
   sources:
@@ -419,6 +468,8 @@ redis-sentinel:
   parameters:
     down-after-milliseconds: { is: 30s, unit: ms, or: [downAfter] }
     quorum: { is: "2", or: [monitor] }
+  limits:
+    - { setting: down-after-milliseconds, least: 1ms, otherwise: exits, source: https://github.com/redis/redis/blob/HEAD/src/sentinel.c }
   protocol:
     detector:
       kind: probe
@@ -434,6 +485,7 @@ redis-sentinel:
     leadership: { kind: fixed, placement: with-majority }
     recovery: { agreement: majority, requeueEscalated: true }
 redis-cluster:
+  system: Redis Cluster
   about: Redis Cluster masters, a majority of which must report a master as failed before its replica takes over
   version: "7.4.1"
   sources:
@@ -466,6 +518,7 @@ redis-cluster:
     members: { noQuorum: { reaction: refuse-all, silence: = cluster-node-timeout }, returns: { kind: on-probation, well: = cluster-node-timeout at most 5s at least 500ms } }
     leadership: { kind: fixed, placement: with-majority }
 zookeeper-sessions:
+  system: ZooKeeper
   about: Apache ZooKeeper clients, whose sessions expire when they are silent
   version: "3.9.5"
   sources:
@@ -488,6 +541,9 @@ zookeeper-sessions:
     tickTime: { is: 2s, unit: ms }
     minSessionTimeout: { is: 2 * tickTime, unit: ms }
     maxSessionTimeout: { is: 20 * tickTime, unit: ms }
+  limits:
+    - { setting: minSessionTimeout, most: maxSessionTimeout, otherwise: exits, source: https://github.com/apache/zookeeper/blob/HEAD/zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeerConfig.java }
+    - { setting: sessionTimeout, least: minSessionTimeout, most: maxSessionTimeout, otherwise: adjusts, source: https://github.com/apache/zookeeper/blob/release-3.9.5/zookeeper-server/src/main/java/org/apache/zookeeper/server/ZooKeeperServer.java }
   protocol:
     detector: { kind: session, heartbeat: = sessionTimeout / 3 at least minSessionTimeout / 3 at most maxSessionTimeout / 3 at most 10s, timeout: = sessionTimeout at least minSessionTimeout at most maxSessionTimeout, tick: = tickTime, relay: = tickTime / 2 }
     suspicion: { healing: by-heartbeat }

@@ -30,6 +30,7 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.format.Durations;
 import io.faultline.scenario.format.SettingsReference;
 import io.faultline.scenario.lint.LintRule;
+import io.faultline.scenario.preset.Limit;
 import io.faultline.scenario.preset.Preset;
 import io.faultline.scenario.preset.Presets;
 import io.faultline.scenario.reference.ReferencePage;
@@ -334,7 +335,7 @@ public final class ReferencePages {
                                         ? ""
                                         : " Not modelled: %s."
                                                 .formatted(String.join("; ", preset.missing()))),
-                List.of("Setting", "Default", "Aliases", "Determines"),
+                List.of("Setting", "Default", "Aliases", "Limits", "Determines"),
                 Presets.parameters(name).entrySet().stream()
                         .map(entry ->
                                 List.of(
@@ -343,12 +344,28 @@ public final class ReferencePages {
                                         entry.getValue().or().stream()
                                                 .map(ReferencePages::inlineCode)
                                                 .collect(joining(", ")),
+                                        preset.limits().stream()
+                                                .filter(it -> it.setting().equals(entry.getKey()))
+                                                .map(it -> formatLimit(preset, it))
+                                                .collect(joining("; ")),
                                         formulas.entrySet().stream()
                                                 .filter(it ->
                                                         it.getValue().refersTo(entry.getKey()))
                                                 .map(it -> inlineCode(it.getKey()))
                                                 .collect(joining(", "))))
                         .toList());
+    }
+
+    private static String formatLimit(Preset preset, Limit limit) {
+        var bounds = new ArrayList<String>();
+        limit.least().ifPresent(it -> bounds.add("at least " + inlineCode(it)));
+        limit.most().ifPresent(it -> bounds.add("at most " + inlineCode(it)));
+        return "%s, or %s %s ([source](%s))"
+                .formatted(
+                        String.join(" and ", bounds),
+                        preset.system(),
+                        limit.otherwise().wording(),
+                        limit.source());
     }
 
     /// Formats a fact about a real system with links to its sources: `raft.go, line 862`.

@@ -68,6 +68,19 @@ public record Contradiction(
                     path, value, places.nearestPosition(path), places.of(path).isPresent());
         }
 
+        /// A setting of the real system.
+        ///
+        /// @param parent its position if it has its default value
+        static Setting ofSystem(
+                ParsedScenario written, SystemSettings system, String name, Place parent) {
+            var given = written.locateSystemSetting(name);
+            return new Setting(
+                    RemedyVerifier.qualifiedName(written, name),
+                    system.formatValue(name, system.value(name)),
+                    given.orElse(parent),
+                    given.isPresent());
+        }
+
         /// The real system's name for a setting if a preset has one, or else the last key of its
         /// path.
         static String displayName(ParsedScenario written, String path) {
@@ -83,14 +96,7 @@ public record Contradiction(
             }
             var sources =
                     system.sourceSettings(path).stream()
-                            .map(name -> {
-                                var given = written.locateSystemSetting(name);
-                                return new Setting(
-                                        RemedyVerifier.qualifiedName(written, name),
-                                        system.formatValue(name, system.value(name)),
-                                        given.orElse(place),
-                                        given.isPresent());
-                            });
+                            .map(name -> ofSystem(written, system, name, place));
             return system.systemNameOf(path).isPresent()
                     ? sources
                     : Stream.concat(sources, Stream.of(this));

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 /// A rule reports only problems that will occur in the run, or that hold regardless of the run.
 /// Settings that are merely unusual are not reported.
 public sealed interface LintRule
-        permits NeedlessSuspicions,
+        permits FailsStartupCheck,
+                IgnoresRecommendation,
+                NeedlessSuspicions,
                 NoSecondChance,
                 RecoveryDelaysHeartbeats,
                 BarrierNeverFirst,

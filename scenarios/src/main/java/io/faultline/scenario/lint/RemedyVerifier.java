@@ -61,10 +61,12 @@ final class RemedyVerifier {
             if (changed.isEmpty()) {
                 break;
             }
+            var limits = PresetLimits.brokenByChange(parsedScenario, changed.get());
             var open =
                     LintRule.unverifiedContradictions(changed.get()).stream()
                             .filter(found ->
                                     contradictionKey(found).equals(proposal.contradictionKey())
+                                            || limits.contains(found.consequence())
                                             || !existingSubjects.contains(contradictionKey(found)))
                             .findFirst();
             if (open.isEmpty()) {

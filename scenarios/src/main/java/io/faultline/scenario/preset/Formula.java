@@ -3,10 +3,8 @@ package io.faultline.scenario.preset;
 import io.faultline.scenario.format.Durations;
 
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// An arithmetic expression in a preset that derives a model setting from the real system's
@@ -20,6 +18,11 @@ public record Formula(String text) {
 
     private static final String PREFIX = "= ";
 
+    /// The formula of an expression without the prefix.
+    static Formula of(String expression) {
+        return new Formula(PREFIX + expression);
+    }
+
     /// Whether the text of a setting is a formula.
     static boolean isFormula(String text) {
         return text.startsWith(PREFIX);
@@ -28,14 +31,6 @@ public record Formula(String text) {
     /// Whether the formula refers to a parameter.
     public boolean refersTo(String parameter) {
         return List.of(text.split(" ")).contains(parameter);
-    }
-
-    /// Whether the formula is just `parameter` with unconditional limits, and refers to one of
-    /// `others`.
-    boolean clampsParameter(String parameter, Collection<String> others) {
-        return text.startsWith(PREFIX + parameter + " at ")
-                && !text.contains(" if ")
-                && others.stream().anyMatch(this::refersTo);
     }
 
     /// Evaluates the formula and formats the result in scenario syntax.
@@ -48,34 +43,6 @@ public record Formula(String text) {
     /// Evaluates the formula; for a range, its lower bound.
     public ParameterValue evaluateLowerBound(Map<String, ParameterValue> parameters) {
         return evaluate(text.substring(PREFIX.length()).split(" \\.\\. ")[0], parameters);
-    }
-
-    /// Describes how the system clamps a parameter that is out of range; empty if it is in range.
-    ///
-    /// @param formulas all formulas of the preset; if one of them uses the parameter unmodified,
-    ///   the parameter does not count as clamped
-    /// @return a text such as `is clamped to 40s: at least 2 * tickTime and at most 20 * tickTime`
-    static Optional<String> describeClamping(
-            String parameter,
-            Collection<Formula> formulas,
-            Map<String, ParameterValue> parameters) {
-        var own = PREFIX + parameter;
-        var limits = own + " at ";
-        return formulas.stream().anyMatch(it -> it.text.equals(own))
-                ? Optional.empty()
-                : formulas.stream()
-                        .filter(it -> it.text.startsWith(limits))
-                        .filter(it ->
-                                !it.evaluateLowerBound(parameters)
-                                        .equals(parameters.get(parameter)))
-                        .findFirst()
-                        .map(it ->
-                                "is clamped to %s: at %s"
-                                        .formatted(
-                                                it.evaluateLowerBound(parameters).toScenarioText(),
-                                                it.text
-                                                        .substring(limits.length())
-                                                        .replace(" at ", " and at ")));
     }
 
     private static ParameterValue evaluate(String part, Map<String, ParameterValue> parameters) {

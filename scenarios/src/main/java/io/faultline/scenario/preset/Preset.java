@@ -13,6 +13,7 @@ import java.util.Optional;
 /// of the simulation model. Also records the sources, the system's own configuration parameters,
 /// and the behaviour that the model omits. An entry of `presets.yaml`.
 public record Preset(
+        @Setting("the name of the system in sentences") String system,
         @Setting("the system, and the part of it that is modelled") String about,
         @Setting("the version that the defaults are taken from") String version,
         @Setting("where the defaults are documented") List<String> sources,
@@ -28,6 +29,7 @@ public record Preset(
                         "the system's settings from which the model's settings are derived, named"
                                 + " as in its configuration files")
                 Map<String, Parameter> parameters,
+        @Setting("the system's start-up checks and recommendations") List<Limit> limits,
         @Setting("the model's settings") Protocol protocol,
         @Setting(
                         "how members handle clients in a scenario with a workload; default: as in"

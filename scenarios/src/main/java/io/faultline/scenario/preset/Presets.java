@@ -89,7 +89,7 @@ public final class Presets {
     }
 
     /// Merges the settings of the scenario's preset, if any, into the scenario. Reports the
-    /// behaviour of the real system that the preset omits.
+    /// behaviour of the real system that the preset omits, and the limits that the scenario breaks.
     public static Mapping expandPreset(Mapping scenario, DataFiles inputs) {
         if (!(scenario.get(PROTOCOL_KEY).orElse(null) instanceof Mapping protocol)
                 || protocol.get(PRESET_KEY).isEmpty()) {
@@ -102,7 +102,8 @@ public final class Presets {
                         .map(choice -> {
                             var name = choice.name();
                             named(name).describeOmissions(name).ifPresent(inputs.noteListener());
-                            clampingRemarks(name, choice.parameters())
+                            brokenLimits(name, choice.parameters()).stream()
+                                    .map(it -> "%s: %s".formatted(it.sentence(), it.relation()))
                                     .forEach(inputs.noteListener());
                             var preset =
                                     evaluateFormulas(name, choice.parameters())
@@ -114,46 +115,9 @@ public final class Presets {
                         .orElse(own));
     }
 
-    /// One remark for each parameter that the real system would clamp.
-    private static Stream<String> clampingRemarks(String name, Map<String, ParameterValue> given) {
-        if (given.isEmpty()) {
-            return Stream.empty();
-        }
-        var parameters = parametersWithDefaults(name, given);
-        var formulas =
-                formulasByPath(name).values().stream()
-                        .map(it -> inlineDerivedDefaults(name, it, given))
-                        .toList();
-        return parameters.keySet().stream()
-                .filter(parameter ->
-                        given.containsKey(parameter)
-                                || formulas.stream()
-                                        .anyMatch(it ->
-                                                it.clampsParameter(parameter, given.keySet())))
-                .sorted()
-                .flatMap(parameter ->
-                        Formula.describeClamping(parameter, formulas, parameters)
-                                .map(cut ->
-                                        "preset '%s': %s %s %s"
-                                                .formatted(
-                                                        name,
-                                                        parameter,
-                                                        parameters.get(parameter).toScenarioText(),
-                                                        cut))
-                                .stream());
-    }
-
-    /// Replaces each parameter that is left at a derived default by that default, such as `2 *
-    /// tickTime`.
-    private static Formula inlineDerivedDefaults(
-            String name, Formula formula, Map<String, ParameterValue> given) {
-        var text = formula.text();
-        for (var entry : parameters(name).entrySet()) {
-            if (entry.getValue().hasDerivedDefault() && !given.containsKey(entry.getKey())) {
-                text = text.replace(entry.getKey(), entry.getValue().is());
-            }
-        }
-        return new Formula(text);
+    /// The limits of a preset that some parameters break, with the defaults of the others.
+    public static List<BrokenLimit> brokenLimits(String name, Map<String, ParameterValue> given) {
+        return BrokenLimit.in(named(name), parametersWithDefaults(name, given));
     }
 
     /// The keys next to `kind` that select a configuration file, and a part of that file.
@@ -203,8 +167,7 @@ public final class Presets {
                         values.putIfAbsent(
                                 key,
                                 parameter.hasDerivedDefault()
-                                        ? new Formula("= " + parameter.is())
-                                                .evaluateLowerBound(values)
+                                        ? Formula.of(parameter.is()).evaluateLowerBound(values)
                                         : parameter.parseValue(parameter.is())));
         return values;
     }

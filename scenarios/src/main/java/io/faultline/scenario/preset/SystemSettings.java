@@ -150,6 +150,22 @@ public final class SystemSettings {
                                 .thenComparing(this::countAffectedSettings));
     }
 
+    /// The limited setting, and then those that its bound depends on.
+    public List<String> settingsOf(BrokenLimit broken) {
+        return numericParametersIn(Formula.of(broken.limit().setting() + " " + broken.bound()))
+                .toList();
+    }
+
+    /// The nearest value of one of the [settings of a limit][#settingsOf] that satisfies it.
+    public Optional<ParameterValue> solveForLimit(BrokenLimit broken, String name) {
+        if (name.equals(broken.limit().setting())) {
+            return Optional.of(broken.allowed());
+        }
+        var bound = Formula.of(broken.bound());
+        return solveForBound(bound, name, broken.value().value(), !broken.isMinimum(), Map.of())
+                .map(changes -> changes.get(name));
+    }
+
     /// Bisects the round values of one setting. Formulas grow with the settings that matter here.
     private Optional<Map<String, ParameterValue>> solveForBound(
             Formula formula,

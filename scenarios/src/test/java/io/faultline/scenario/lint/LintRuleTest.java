@@ -415,6 +415,8 @@ class LintRuleTest {
                                 Stream.of(
                                         "without-effect",
                                         "starts-after-end",
+                                        "fails-startup-check",
+                                        "ignores-recommendation",
                                         "load-exceeds-capacity"))
                         .toList();
         assertThat(tried)
