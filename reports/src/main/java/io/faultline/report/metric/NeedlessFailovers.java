@@ -20,7 +20,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /// Finds the failovers of live nodes: a shard is declared failed, or a leader is replaced, although
-/// its node runs. If the node is paused or cut off at that time, it counts once the node returns.
+/// its node runs. If the node is paused or cut off at that time, it counts once the node returns. A
+/// leader that succeeds itself is not replaced.
 public final class NeedlessFailovers {
 
     // The maps are looked up, never iterated.
@@ -56,6 +57,7 @@ public final class NeedlessFailovers {
         course.on(LeaderElected.class)
                 .then((entry, elected) -> {
                     if (leader != null
+                            && !leader.equals(elected.node())
                             && shardsByNode.containsKey(leader)
                             && sieve.takes(entry, shardsByNode.get(leader))) {
                         onFailover(shardsByNode.get(leader), entry);
