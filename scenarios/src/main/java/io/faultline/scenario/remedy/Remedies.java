@@ -8,6 +8,7 @@ import java.util.Optional;
 /// @param proposals the best first
 /// @param unconfirmed further settings that prevent it with its seed, but were not run with others
 /// @param refuted settings that prevent it with its seed, but not with others
+/// @param limits those of the real system that forbid a larger value which prevents it
 /// @param availability with the current settings
 /// @param isAvailabilityOfCalls whether it counts successful calls, or else shard time with service
 /// @param isComplete whether the budget sufficed for every trial
@@ -15,6 +16,7 @@ public record Remedies(
         List<Proposal> proposals,
         List<String> unconfirmed,
         List<String> refuted,
+        List<String> limits,
         Recurrence recurrence,
         Optional<Double> availability,
         boolean isAvailabilityOfCalls,

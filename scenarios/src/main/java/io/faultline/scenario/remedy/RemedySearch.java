@@ -68,6 +68,7 @@ public final class RemedySearch {
     private final List<Proposal> proposals = new ArrayList<>();
     private final List<String> unconfirmed = new ArrayList<>();
     private final List<String> refuted = new ArrayList<>();
+    private final List<String> limits = new ArrayList<>();
     private Rerun failure;
     private List<String> contradictions;
 
@@ -113,6 +114,7 @@ public final class RemedySearch {
                 List.copyOf(proposals),
                 List.copyOf(unconfirmed),
                 List.copyOf(refuted),
+                limits.stream().distinct().toList(),
                 recurrence,
                 failure == null ? Optional.empty() : failure.availability(),
                 failure != null && failure.load() > 0,
@@ -219,12 +221,12 @@ public final class RemedySearch {
         var trials = new ArrayList<List<Change>>();
         var threshold = Optional.<Change>empty();
         if (cure.least().size() == 1 && least.isScaled()) {
-            threshold = Optional.of(bisect(least, screening));
+            threshold = Optional.of(reruns.withinLimits(bisect(least, screening)));
             if (least.setting().nature() == Nature.CAPACITY) {
                 trials.add(List.of(threshold.get()));
             }
             for (double margin : least.setting().isSizeOfCluster() ? List.<Double>of() : MARGINS) {
-                trials.add(List.of(threshold.get().further(margin)));
+                trials.add(List.of(reruns.withinLimits(threshold.get().further(margin))));
             }
         }
         trials.addAll(cure.trials());
@@ -259,6 +261,9 @@ public final class RemedySearch {
                 return;
             }
             isFragile = true;
+        }
+        if (least.isIncrease() && !reruns.isCutShort()) {
+            limits.addAll(reruns.brokenLimits(cure.least()));
         }
         (reruns.isCutShort() ? unconfirmed : refuted).add(cure.name());
     }
@@ -315,8 +320,9 @@ public final class RemedySearch {
         if (contradictions == null) {
             contradictions = contradictionsIn(parsed);
         }
-        return !contradictions.containsAll(
-                contradictionsIn(reruns.variant(trial).orElseThrow().parsed()));
+        return !reruns.brokenLimits(trial).isEmpty()
+                || !contradictions.containsAll(
+                        contradictionsIn(reruns.variant(trial).orElseThrow().parsed()));
     }
 
     private static List<String> contradictionsIn(ParsedScenario scenario) {

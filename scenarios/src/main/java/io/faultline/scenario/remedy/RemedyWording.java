@@ -83,6 +83,11 @@ public record RemedyWording(Remedies remedies, String replay) {
         var lines = new ArrayList<String>();
         if (remedies.proposals().isEmpty()) {
             lines.add("no change that was tried prevents it and leaves the system healthy");
+            for (var limit : remedies.limits()) {
+                lines.add(
+                        "no legal value suffices: %s; the problem is the disk, the network or whatever else stalls the nodes"
+                                .formatted(limit));
+            }
         }
         addNames(
                 "also prevent it with this seed, but are not confirmed: ",

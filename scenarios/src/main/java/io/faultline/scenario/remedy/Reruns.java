@@ -10,6 +10,7 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.Task;
+import io.faultline.scenario.lint.PresetLimits;
 import io.faultline.scenario.program.OwnCode;
 
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ final class Reruns {
 
     /// A run that fails early has few events, so a healthy one may have this many more.
     private static final int SPARE_EVENTS = 500_000;
+
+    /// Narrows the largest change, by a factor of 768, to the two digits that a value has.
+    private static final int LIMIT_BISECTIONS = 10;
 
     private final ParsedScenario parsed;
     private final Scenario failed;
@@ -94,6 +98,32 @@ final class Reruns {
         } catch (ScenarioException | IllegalArgumentException _) {
             return Optional.empty();
         }
+    }
+
+    /// The limits of the preset's system that a trial breaks.
+    List<String> brokenLimits(List<Change> trial) {
+        var variant = variant(trial);
+        return variant.isEmpty()
+                ? List.of()
+                : PresetLimits.brokenByChange(parsed, variant.get().parsed());
+    }
+
+    /// The change, or else the largest one in its direction that breaks no limit.
+    Change withinLimits(Change change) {
+        if (!change.isScaled() || brokenLimits(List.of(change)).isEmpty()) {
+            return change;
+        }
+        var legal = Change.scaled(change.setting(), 1);
+        double illegal = change.factor();
+        for (int i = 0; i < LIMIT_BISECTIONS; i++) {
+            var middle = Change.scaled(change.setting(), Math.sqrt(legal.factor() * illegal));
+            if (brokenLimits(List.of(middle)).isEmpty()) {
+                legal = middle;
+            } else {
+                illegal = middle.factor();
+            }
+        }
+        return legal;
     }
 
     /// A quorum of all shards, or more, prevents many a failure by preventing every recovery.

@@ -67,6 +67,41 @@ class RemedySearchTest {
         assertThat(explain(HASTY, Map.of(), 1).remedies()).isEqualTo(explained.remedies());
     }
 
+    private static Explained explainPauseOfEtcd(String pause) {
+        var text =
+                """
+                apiVersion: faultline/v2
+                name: stalled
+                topology: { partitions: 3, network: { latency: 1ms } }
+                protocol:
+                  preset: { kind: etcd, heartbeat-interval: 2s, election-timeout: 20s }
+                  leadership: { first: n0 }
+                phases: { warmup: 2m, chaos: 4m, quiet: 10s }
+                faults: [{ at: 3s, for: %s, pause: { nodes: [n0] } }]
+                thresholds: { needless.failovers: [=0] }
+                observe: { messages: false }
+                """;
+        return explain(text.formatted(pause), Map.of(), 2);
+    }
+
+    @Test
+    void aProposalEndsAtTheLimitOfItsSystem() {
+        assertThat(explainPauseOfEtcd("45s").remedies().proposals())
+                .flatExtracting(Proposal::settings)
+                .filteredOn(it -> it.path().equals("election-timeout"))
+                .extracting(Proposal.Setting::to)
+                .containsExactly("50s");
+    }
+
+    @Test
+    void theDiskOrTheNetworkIsBlamedIfNoLegalValueSuffices() {
+        var explained = explainPauseOfEtcd("150s");
+
+        assertThat(explained.proposedPaths()).doesNotContain("election-timeout");
+        assertThat(new RemedyWording(explained.remedies(), "").remarks())
+                .anyMatch(it -> it.contains("exceeds 50s; the problem is the disk, the network"));
+    }
+
     @Test
     void aProposalSaysWhatItsSettingMeans() {
         var setting = explain(HASTY, Map.of(), 2).remedies().proposals().getFirst().settings();
