@@ -326,34 +326,40 @@ mongodb:
 orleans:
   system: Orleans
   about: Orleans silos, which probe each other and vote to declare a silo dead
-  version: "10.2.2"
+  version: "10.4.2"
   sources:
-    - https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L192
-    - https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Core/Configuration/Options/ClusterMembershipOptions.cs#L14
-  noticed: 25s
-  documented: "a probe every 5 s with a 5 s timeout; 3 missed probes cause a vote, and 2 votes declare a silo dead"
+    - https://github.com/dotnet/orleans/blob/v10.4.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L206
+    - https://github.com/dotnet/orleans/blob/v10.4.2/src/Orleans.Core/Configuration/Options/ClusterMembershipOptions.cs#L37
+  noticed: 12500ms
+  documented: "the probe timeout starts at 5 s and adapts to response times, between half and four times that; 3 missed probes cause a vote, and 2 votes declare a silo dead"
   decides:
-    - what: "a silo is probed every 5 s and has 5 s to respond"
-      lines: [https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L170, https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Core/Configuration/Options/ClusterMembershipOptions.cs#L14]
+    - what: "the timeout is the mean response time plus at least half of ProbeTimeout, so 2.5 s on a fast network"
+      lines: [https://github.com/dotnet/orleans/blob/v10.4.2/src/Orleans.Runtime/MembershipService/PhiAccrualFailureDetector.cs#L25, https://github.com/dotnet/orleans/blob/v10.4.2/src/Orleans.Runtime/MembershipService/PhiAccrualFailureDetector.cs#L82]
+    - what: "the timeout stays between MinProbeTimeout and MaxProbeTimeout, and is also the interval between probes"
+      lines: [https://github.com/dotnet/orleans/blob/v10.4.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L294, https://github.com/dotnet/orleans/blob/v10.4.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L254]
     - what: "the third probe goes through another silo, with twice the timeout"
-      lines: [https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L193, https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L244]
+      lines: [https://github.com/dotnet/orleans/blob/v10.4.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L206, https://github.com/dotnet/orleans/blob/v10.4.2/src/Orleans.Runtime/MembershipService/SiloHealthMonitor.cs#L291]
     - what: "if the indirect probe gets no response, it supplies both votes"
-      lines: [https://github.com/dotnet/orleans/blob/v10.2.2/src/Orleans.Runtime/MembershipService/MembershipTableManager.cs#L878]
-  missing: ["the limit of ten probing peers in clusters of more than eleven silos", "retries through another silo when the intermediary responds too late, as it often does", "longer timeouts on a silo that is unhealthy itself"]
+      lines: [https://github.com/dotnet/orleans/blob/v10.4.2/src/Orleans.Runtime/MembershipService/MembershipTableManager.cs#L1018]
+  missing: ["the longer timeout for a silo's first four probes, and after slow responses (here, it is always that of a fast network)", "the limit of ten probing peers in clusters of more than eleven silos", "retries through another silo when the intermediary responds too late", "longer timeouts on a silo that is unhealthy itself"]
   parameters:
     ProbeTimeout: { is: 5s, unit: s }
+    MinProbeTimeout: { is: 0.5 * ProbeTimeout, unit: s }
+    MaxProbeTimeout: { is: 4 * ProbeTimeout, unit: s }
     NumMissedProbesLimit: { is: "3" }
     NumVotesForDeathDeclaration: { is: "2" }
     DeathVoteExpirationTimeout: { is: 2m, unit: s }
+  limits:
+    - { setting: ProbeTimeout, least: MinProbeTimeout, most: MaxProbeTimeout, otherwise: exits, source: https://github.com/dotnet/orleans/blob/v10.4.2/src/Orleans.Runtime/Configuration/Validators/SiloClusteringValidator.cs#L90 }
   protocol:
     detector:
       kind: probe
-      heartbeat: = ProbeTimeout
-      timeout: = ProbeTimeout
+      heartbeat: = ProbeTimeout / 2 at least MinProbeTimeout at most MaxProbeTimeout
+      timeout: = ProbeTimeout / 2 at least MinProbeTimeout at most MaxProbeTimeout
       misses: = NumMissedProbesLimit
       closed: refused
       secondOpinion: true
-      watch: { kind: full-mesh, accusers: = NumVotesForDeathDeclaration, votes: { valid: = DeathVoteExpirationTimeout, every: = ProbeTimeout, clock: watcher } }
+      watch: { kind: full-mesh, accusers: = NumVotesForDeathDeclaration, votes: { valid: = DeathVoteExpirationTimeout, every: = ProbeTimeout / 2 at least MinProbeTimeout at most MaxProbeTimeout, clock: watcher } }
     quorum: ungated
     members: { declaredFailed: exit, returns: as-new, restart: 10s }
 patroni:

@@ -48,6 +48,8 @@ orleans:
   variables: [Orleans__ClusterMembership__]
   keys:
     ProbeTimeout: ["*.ClusterMembership.ProbeTimeout", "*.ClusterMembershipOptions.ProbeTimeout", "*.Orleans.ProbeTimeout", "*.Membership.ProbeTimeout", "*.Clustering.ProbeTimeout", "*.Silo.ProbeTimeout", options.ProbeTimeout, ProbeTimeout]
+    MinProbeTimeout: ["*.ClusterMembership.MinProbeTimeout", "*.ClusterMembershipOptions.MinProbeTimeout", "*.Orleans.MinProbeTimeout", "*.Membership.MinProbeTimeout", "*.Clustering.MinProbeTimeout", "*.Silo.MinProbeTimeout", options.MinProbeTimeout, MinProbeTimeout]
+    MaxProbeTimeout: ["*.ClusterMembership.MaxProbeTimeout", "*.ClusterMembershipOptions.MaxProbeTimeout", "*.Orleans.MaxProbeTimeout", "*.Membership.MaxProbeTimeout", "*.Clustering.MaxProbeTimeout", "*.Silo.MaxProbeTimeout", options.MaxProbeTimeout, MaxProbeTimeout]
 patroni:
   format: yaml
   typical: [scope, bootstrap., postgresql., restapi., etcd., etcd3., maximum_lag_on_failover, synchronous_mode, patroni, spec.patroni.]

@@ -4,7 +4,7 @@ name: orleans-told-dead-fixed
 about: silos have ten seconds to respond, so a slow silo is not declared dead
 topology: { partitions: 8, startJitter: 0s..5s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
-  preset: { kind: orleans, ProbeTimeout: 10s }
+  preset: { kind: orleans, ProbeTimeout: 10s, MinProbeTimeout: 10s }
   detector: { kind: probe, secondOpinion: false }
 phases: { chaos: 3m, quiet: 2m }
 faults:

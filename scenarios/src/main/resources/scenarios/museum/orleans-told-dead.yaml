@@ -6,7 +6,7 @@ name: orleans-told-dead
 about: a silo responds several seconds late, is declared dead and stops itself
 topology: { partitions: 8, startJitter: 0s..5s, network: { latency: 1ms..5ms }, inStep: true }
 protocol:
-  preset: orleans
+  preset: { kind: orleans, MinProbeTimeout: 5s } # the timeout did not adapt in 2019
   detector: { kind: probe, secondOpinion: false }
   recovery: { stops: all }
 phases: { chaos: 3m, quiet: 2m }

@@ -35,6 +35,8 @@ class PresetLimitsTest {
             kubernetes | nodeLeaseDurationSeconds | 999ms | 1 | is below 1s
             mongodb | electionTimeout | 999us | 1 | is below 1ms
             mongodb | heartbeatInterval | 999us | 1 | is below 1ms
+            orleans | MinProbeTimeout | 6s | 5s | is below MinProbeTimeout
+            orleans | MaxProbeTimeout | 4s | 5s | exceeds MaxProbeTimeout
             patroni, loop_wait: 2, retry_timeout: 5 | ttl | 19 | 20 | is below 20s
             patroni | ttl | 29 | 30 | is below loop_wait + 2 * retry_timeout
             patroni | loop_wait | 999ms | 1 | is below 1s
