@@ -85,7 +85,8 @@ public record RemedyWording(Remedies remedies, String replay) {
             lines.add("no change that was tried prevents it and leaves the system healthy");
             for (var limit : remedies.limits()) {
                 lines.add(
-                        "no legal value suffices: %s; the problem is the disk, the network or whatever else stalls the nodes"
+                        ("no legal value suffices: %s; the problem is the disk, the network or"
+                                        + " whatever else stalls the nodes")
                                 .formatted(limit));
             }
         }

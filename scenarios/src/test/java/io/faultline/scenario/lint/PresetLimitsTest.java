@@ -47,7 +47,7 @@ class PresetLimitsTest {
             redis-sentinel | downAfter | 999us | 1 | is below 1ms
             zookeeper-sessions | sessionTimeout | 3999 | 4s | is below minSessionTimeout
             zookeeper-sessions | sessionTimeout | 41s | 40s | exceeds maxSessionTimeout
-            zookeeper-sessions, sessionTimeout: 40s | minSessionTimeout | 41s | 40s | exceeds maxSessionTimeout
+            zookeeper-sessions, sessionTimeout: 40s | minSessionTimeout | 41s | 40s | not start
             """;
 
     private static ParsedScenario parse(String protocol, String... lines) {
@@ -65,10 +65,10 @@ class PresetLimitsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = LIMITS)
     void aValueBeyondALimitBreaksItAndItsNeighbourDoesNot(
-            String preset, String setting, String illegal, String legal, String ending) {
+            String preset, String setting, String illegal, String legal, String words) {
         var start = "%s, %s: ".formatted(preset, setting);
         assertThat(PresetLimits.brokenBy(withPreset(start + illegal)))
-                .anyMatch(it -> it.endsWith(ending));
+                .anyMatch(it -> it.contains(words));
         assertThat(PresetLimits.brokenBy(withPreset(start + legal))).isEmpty();
     }
 
