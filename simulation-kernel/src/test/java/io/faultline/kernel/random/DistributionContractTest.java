@@ -128,6 +128,8 @@ class DistributionContractTest {
                                             new Point(0, 10),
                                             new Point(80, 14),
                                             new Point(100, 30)),
+                                    0,
+                                    true,
                                     0),
                             x -> Math.clamp(x < 14 ? (x - 10) / 5 : 0.8 + (x - 14) / 80, 0, 1)),
                     new Sample(
@@ -136,7 +138,7 @@ class DistributionContractTest {
                                     x < 10
                                             ? Math.max(0, 0.068 * x)
                                             : x < 20
-                                                    ? 0.68 + 0.031 * (x - 10)
+                                                    ? 1 - 0.32 * Math.pow(10 / x, 5)
                                                     : 1 - 0.01 * Math.pow(20 / x, 5)),
                     new Sample(new Normal(10, 4), new NormalDistribution(null, 10, 4)),
                     new Sample(
