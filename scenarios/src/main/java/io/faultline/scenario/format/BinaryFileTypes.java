@@ -11,6 +11,9 @@ import java.util.Optional;
 final class BinaryFileTypes {
     private BinaryFileTypes() {}
 
+    /// The longest prefix is that of SQLite.
+    static final int MAGIC_BYTES = 16;
+
     private static final String SAVE_AS_CSV_HINT = "; save the sheet as CSV";
 
     /// The description and remedy for each magic prefix, which is a regular expression.
@@ -39,7 +42,7 @@ final class BinaryFileTypes {
     static Optional<String> describe(byte[] bytes) {
         var beginning =
                 new String(
-                        Arrays.copyOf(bytes, Math.min(16, bytes.length)),
+                        Arrays.copyOf(bytes, Math.min(MAGIC_BYTES, bytes.length)),
                         StandardCharsets.ISO_8859_1);
         return DESCRIPTIONS_BY_MAGIC.entrySet().stream()
                 .filter(kind -> beginning.matches("(?s)" + kind.getKey() + ".*"))

@@ -119,6 +119,7 @@ public final class Binder {
         } else if (raw == Argument.class) {
             return argumentOf(node, label);
         } else if (Scalars.isScalar(raw)) {
+            measured.noteAssumedShape(node);
             var value =
                     raw == Distribution.class && EmpiricalDistributionReader.refersToFile(node)
                             ? measured.read((Scalar) node)
@@ -145,6 +146,7 @@ public final class Binder {
                                 items.add(
                                         new Literal(Syntaxes.of(Distribution.class).printed(it))));
             } else {
+                measured.noteAssumedShape(item);
                 scalars.value(Literal.class, item, label).ifPresent(it -> items.add((Literal) it));
             }
         }

@@ -98,9 +98,8 @@ record BucketRows(MeasuredTable table, int lower, int upper, int count) {
         var to = TimeColumn.of(file, table, upper);
         var from = lower < 0 ? to : TimeColumn.of(file, table, lower).orUnitOf(to);
         var rows = new ArrayList<Row>();
-        table.forEachRow(
-                file,
-                row -> {
+        table.rows(file)
+                .forEach(row -> {
                     if (SummaryRows.isLabel(row.cell(0))) {
                         file.note(SummaryRows.skipped(row, row.cell(0)));
                     } else {
@@ -124,7 +123,7 @@ record BucketRows(MeasuredTable table, int lower, int upper, int count) {
                                 .allMatch(it -> it.count() == Math.rint(it.count()));
         var distribution = merged.toPercentiles(file, areCounts);
         ColumnNames.noteIgnored(table.names(), used, file::note);
-        return LatencySeries.ofRequests("CSV of buckets", distribution, distribution.count());
+        return LatencySeries.ofRequests("CSV of buckets", distribution);
     }
 
     private List<Bucket> parse(List<Row> rows, TimeColumn from, TimeColumn to) {
@@ -135,8 +134,8 @@ record BucketRows(MeasuredTable table, int lower, int upper, int count) {
                                     || lower >= 0 && to.isMissing(row);
                     return new Bucket(
                             row,
-                            lower < 0 || from.isMissing(row) ? Double.NaN : from.wholeNanos(row),
-                            isOpen ? Double.POSITIVE_INFINITY : to.wholeNanos(row),
+                            lower < 0 || from.isMissing(row) ? Double.NaN : from.nanos(row),
+                            isOpen ? Double.POSITIVE_INFINITY : to.nanos(row),
                             table.weight(row, count).doubleValue());
                 })
                 .sorted(Comparator.comparingDouble(Bucket::to))

@@ -31,7 +31,7 @@ final class BucketTable implements LatencyFormat {
 
     @Override
     public LatencySeries read(LatencyFile file) {
-        return MeasuredTable.of(file.input().text())
+        return MeasuredTable.of(file.beginning())
                 .flatMap(BucketTable::readerOf)
                 .orElseThrow()
                 .apply(file);

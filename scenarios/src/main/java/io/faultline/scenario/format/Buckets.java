@@ -30,6 +30,16 @@ record Buckets(NavigableMap<Double, Double> cumulative) {
         return new Buckets(sum);
     }
 
+    /// Ends the `+Inf` bucket at the largest value, if that lies in it.
+    Buckets endingAt(double max) {
+        var bounded = new TreeMap<>(cumulative.headMap(Double.POSITIVE_INFINITY));
+        if (bounded.isEmpty() || max <= bounded.lastKey()) {
+            return this;
+        }
+        bounded.put(max, cumulative.lastEntry().getValue());
+        return new Buckets(bounded);
+    }
+
     /// @param areCounts false for rates and shares, which do not say how many values there were
     Percentiles toPercentiles(LatencyFile file, boolean areCounts) {
         double total = cumulative.lastEntry().getValue();

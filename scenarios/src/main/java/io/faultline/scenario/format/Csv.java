@@ -9,6 +9,10 @@ import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import io.faultline.scenario.format.MeasuredTable.Row;
 import io.faultline.scenario.format.Yaml.Scalar;
 
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,8 +73,8 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
         var lines = text.split("\r\n|\n|\r", -1);
         var rows = new ArrayList<List<Scalar>>();
         try {
-            for (var record : newReader(text, separator)) {
-                if (isDataRow(record)) {
+            for (var record : newReader(new StringReader(text), separator)) {
+                if (isDataRow(fieldsOf(record, separator))) {
                     rows.add(toPositionedCells(file, record, separator, lines));
                 }
                 if (rows.size() == most) {
@@ -83,19 +87,21 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
         return rows;
     }
 
-    /// Passes each row to a callback.
-    static void forEachRow(String text, char separator, Consumer<Row> action) {
-        try {
-            for (var record : newReader(text, separator)) {
-                if (isDataRow(record)) {
-                    var cells =
-                            record.getFields().stream()
-                                    .map(field ->
-                                            CsvFormulaEscaping.unescape(stripWhitespace(field)))
-                                    .toList();
+    /// Passes the first rows, up to a number of them, to a callback, and closes the text.
+    static void forEachRow(Reader text, char separator, long most, Consumer<Row> action) {
+        try (var reader = newReader(text, separator)) {
+            long left = most;
+            for (var records = reader.iterator(); left > 0 && records.hasNext(); ) {
+                var record = records.next();
+                var cells = fieldsOf(record, separator);
+                if (isDataRow(cells)) {
+                    left--;
+                    cells.replaceAll(CsvFormulaEscaping::unescape);
                     action.accept(new Row(record.getStartingLineNumber(), cells));
                 }
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } catch (CsvParseException e) {
             throw new IllegalArgumentException("not valid CSV: " + e.getMessage(), e);
         }
@@ -105,7 +111,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
     static List<Row> leadingRows(String beginning, char separator) {
         var rows = new ArrayList<Row>();
         try {
-            forEachRow(beginning, separator, rows::add);
+            forEachRow(new StringReader(beginning), separator, Long.MAX_VALUE, rows::add);
         } catch (IllegalArgumentException _) {
             // The rest is not valid CSV with this separator, or is cut inside quotes.
         }
@@ -120,22 +126,36 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
         return cells.subList(0, width);
     }
 
-    private static CsvReader<CsvRecord> newReader(String text, char separator) {
-        boolean hasErrors = SPREADSHEET_ERROR.matcher(text).find();
+    private static CsvReader<CsvRecord> newReader(Reader text, char separator) {
         return CsvReader.builder()
                 .fieldSeparator(separator)
-                .commentStrategy(hasErrors ? CommentStrategy.NONE : CommentStrategy.SKIP)
+                .commentStrategy(CommentStrategy.READ)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .trimWhitespacesAroundQuotes(true)
                 .ofCsvRecord(text);
     }
 
+    /// Without whitespace around them. A comment may be a row that begins with an error value.
+    private static List<String> fieldsOf(CsvRecord record, char separator) {
+        var fields =
+                new ArrayList<>(
+                        record.isComment()
+                                ? List.of(
+                                        ("#" + record.getField(0))
+                                                .split(
+                                                        Pattern.quote(String.valueOf(separator)),
+                                                        -1))
+                                : record.getFields());
+        fields.replaceAll(Csv::stripWhitespace);
+        return fields;
+    }
+
     /// Whether a row has a value, and is no comment.
-    private static boolean isDataRow(CsvRecord record) {
-        var first = stripWhitespace(record.getField(0));
+    private static boolean isDataRow(List<String> fields) {
+        var first = fields.getFirst();
         return (!first.startsWith("#") || SPREADSHEET_ERROR.matcher(first).find())
-                && record.getFields().stream().anyMatch(field -> !stripWhitespace(field).isEmpty());
+                && !withoutTrailingBlanks(fields).isEmpty();
     }
 
     private static List<Scalar> toPositionedCells(
@@ -144,8 +164,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
         var line = lines[number - 1];
         var cells = new ArrayList<Scalar>(record.getFieldCount());
         int from = 0;
-        for (int i = 0; i < record.getFieldCount(); i++) {
-            var text = stripWhitespace(record.getField(i));
+        for (var text : fieldsOf(record, separator)) {
             int at = Math.max(from, line.indexOf(text, from));
             int next = line.indexOf(separator, at + text.length());
             from = next < 0 ? line.length() : next + 1;

@@ -1,13 +1,10 @@
 package io.faultline.scenario.format;
 
 import io.faultline.scenario.format.MeasuredTable.Row;
-import io.faultline.scenario.format.Yaml.Scalar;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -31,7 +28,7 @@ record CsvLatencyReader(
     ///
     /// @param header the row of column names; empty if there is none
     /// @param first the index of the row below the header
-    private record Form(char separator, List<Scalar> header, int first, int columnCount) {}
+    private record Form(char separator, List<String> header, int first, int columnCount) {}
 
     CsvLatencyReader(LatencyFile file) {
         this(file, file.unit(), file.option("column"));
@@ -43,14 +40,13 @@ record CsvLatencyReader(
     }
 
     LatencySeries read(Predicate<Row> isWanted) {
-        var input = file.input();
+
         var form = detectLayout();
         var rows =
-                Csv.rows(input.name(), input.text(), form.separator(), FORMAT_SAMPLE_ROWS).stream()
+                firstRows(form.separator(), FORMAT_SAMPLE_ROWS).stream()
                         .skip(form.first())
-                        .map(row -> row.stream().map(Scalar::text).toList())
                         .toList();
-        var names = form.header().stream().map(Scalar::text).toList();
+        var names = form.header();
         int column =
                 new SamplesColumn(names, rows, form.columnCount(), scenarioUnit)
                         .findLatencyColumn(requestedColumn);
@@ -74,23 +70,27 @@ record CsvLatencyReader(
         var times =
                 new TimeColumn(
                         column, decimals, unit, findUnitColumn(column, rows, form.columnCount()));
-        var counts = new TreeMap<BigDecimal, Long>();
+        var samples = new Samples();
+        int[] wrongRows = {0};
         var wrong = new ArrayList<String>();
         Consumer<Row> add =
                 row -> {
                     try {
                         row.requireAtMost(form.columnCount());
-                        counts.merge(times.nanos(row), 1L, Long::sum);
+                        samples.add(times.nanos(row));
                     } catch (IllegalArgumentException e) {
-                        wrong.add(wrong.isEmpty() ? e.getMessage() : "");
+                        if (wrongRows[0]++ == 0) {
+                            wrong.add(e.getMessage());
+                        }
                     }
                 };
         var summaries = new SummaryRows();
         var empty = new EmptyRows();
-        int[] seen = {0};
+        long[] seen = {0};
         Csv.forEachRow(
-                input.text(),
+                file.input().open(),
                 form.separator(),
+                Long.MAX_VALUE,
                 row -> {
                     var text = row.cell(column);
                     if (seen[0]++ < first || !isWanted.test(row)) {
@@ -106,13 +106,19 @@ record CsvLatencyReader(
         summaries.samplesAmongHeld(file::note).forEach(add);
         empty.report(file::note);
         if (!wrong.isEmpty()) {
-            throw new IllegalArgumentException(Tables.repeated(wrong.getFirst(), wrong.size()));
+            throw new IllegalArgumentException(Tables.repeated(wrong.getFirst(), wrongRows[0]));
         }
-        if (counts.isEmpty()) {
+        if (samples.isEmpty()) {
             throw new IllegalArgumentException("has no values");
         }
         noteDoubtfulColumns(names, column);
-        return LatencySeries.ofRequests("CSV", counts, Optional.empty());
+        return samples.toRequests(file, "CSV");
+    }
+
+    private List<List<String>> firstRows(char separator, int most) {
+        var rows = new ArrayList<List<String>>();
+        Csv.forEachRow(file.input().open(), separator, most, row -> rows.add(row.cells()));
+        return rows;
     }
 
     /// Notes the columns by which a row may be something else than one sample.
@@ -145,14 +151,9 @@ record CsvLatencyReader(
         Form best = null;
         boolean hasValues = false;
         for (char separator : CANDIDATE_SEPARATORS) {
-            List<List<Scalar>> top;
+            List<List<String>> top;
             try {
-                top =
-                        Csv.rows(
-                                file.input().name(),
-                                file.input().text(),
-                                separator,
-                                Csv.HEADER_SEARCH_ROWS);
+                top = firstRows(separator, Csv.HEADER_SEARCH_ROWS);
             } catch (IllegalArgumentException e) {
                 continue; // Not valid CSV with this separator.
             }
@@ -166,7 +167,7 @@ record CsvLatencyReader(
             }
             hasValues = true;
             int header = findHeaderRow(top, value);
-            var above = header < 0 ? List.<Scalar>of() : top.get(header);
+            var above = header < 0 ? List.<String>of() : top.get(header);
             int widest =
                     top.stream()
                             .skip(header + 1)
@@ -176,9 +177,7 @@ record CsvLatencyReader(
             int columns = above.isEmpty() ? widest : countColumns(above);
             boolean isEven = widest <= columns;
             boolean isWhole =
-                    columns > 1
-                            || above.isEmpty()
-                            || !above.getFirst().text().matches(".*[,;\t|].*");
+                    columns > 1 || above.isEmpty() || !above.getFirst().matches(".*[,;\t|].*");
             if (isEven && isWhole && (best == null || columns > best.columnCount())) {
                 best = new Form(separator, above, header + 1, columns);
             }
@@ -196,11 +195,9 @@ record CsvLatencyReader(
     /// The index of the header row; -1 if there is none. A row without values may follow it.
     ///
     /// @param value the index of the first row with a value
-    private int findHeaderRow(List<List<Scalar>> top, int value) {
+    private int findHeaderRow(List<List<String>> top, int value) {
         for (int i = 0; i < value && requestedColumn.isPresent(); i++) {
-            if (SamplesColumn.indexOfColumn(
-                            top.get(i).stream().map(Scalar::text).toList(), requestedColumn.get())
-                    >= 0) {
+            if (SamplesColumn.indexOfColumn(top.get(i), requestedColumn.get()) >= 0) {
                 return i;
             }
         }
@@ -212,35 +209,33 @@ record CsvLatencyReader(
                             .skip(1)
                             .limit(width - 1L)
                             .allMatch(CsvLatencyReader::isColumnName)
-                    && (isColumnName(row.getFirst())
-                            || width > 1 && row.getFirst().text().isEmpty())) {
+                    && (isColumnName(row.getFirst()) || width > 1 && row.getFirst().isEmpty())) {
                 return i;
             }
         }
         for (int i = value - 1; i >= 0; i--) {
             if (top.get(i).stream()
-                    .anyMatch(cell -> isColumnName(cell) && TimeUnit.in(cell.text()).isPresent())) {
+                    .anyMatch(cell -> isColumnName(cell) && TimeUnit.in(cell).isPresent())) {
                 return i;
             }
         }
         return value == 0 ? -1 : 0;
     }
 
-    private static boolean isNumberOrLatency(Scalar cell) {
-        return TimeParser.extractNumber(cell.text()).isPresent();
+    private static boolean isNumberOrLatency(String cell) {
+        return TimeParser.extractNumber(cell).isPresent();
     }
 
     /// Whether a cell can be a column name, unlike a missing-value marker. A name with digits must
     /// have a unit, as in `p99_ms`.
-    private static boolean isColumnName(Scalar cell) {
-        var text = cell.text();
+    private static boolean isColumnName(String text) {
         return !Tables.isMissing(text)
                 && text.matches(".*\\p{L}.*")
                 && !text.matches("(?i)#.*|[-+]?inf(inity)?|.*\\d\\s*[nuµμm]?s\\b.*")
                 && (!text.matches(".*\\p{Nd}.*") || TimeUnit.in(text).isPresent());
     }
 
-    private static int countColumns(List<Scalar> row) {
-        return Csv.withoutTrailingBlanks(row.stream().map(Scalar::text).toList()).size();
+    private static int countColumns(List<String> row) {
+        return Csv.withoutTrailingBlanks(row).size();
     }
 }

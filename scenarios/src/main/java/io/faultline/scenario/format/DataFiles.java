@@ -2,7 +2,12 @@ package io.faultline.scenario.format;
 
 import io.faultline.toolchain.text.InvalidTextException;
 import io.faultline.toolchain.text.TextFile;
+import io.faultline.toolchain.text.TextStream;
 
+import org.apache.commons.io.function.IOFunction;
+
+import java.io.ByteArrayInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +27,9 @@ import java.util.function.Consumer;
 /// @param noteListener receives notes for the user on how a file was interpreted
 public record DataFiles(
         Optional<Path> directory, Problems problems, Consumer<String> noteListener) {
+
+    private static final String SET_ENCODING =
+            ", or set 'encoding' to its encoding, such as windows-1252";
 
     /// A scenario that names no files.
     public static DataFiles none(Problems problems) {
@@ -48,7 +56,7 @@ public record DataFiles(
 
     /// Reads a file whose encoding the user cannot state, or reports a problem and returns empty.
     Optional<Input> read(Place named, String file) {
-        return read(named, file, StandardCharsets.UTF_8, "");
+        return load(named, file, "", path -> text(path, StandardCharsets.UTF_8));
     }
 
     /// Reads a file, or reports a problem and returns empty.
@@ -56,9 +64,50 @@ public record DataFiles(
     /// @param named where the scenario names the file
     /// @param encoding the name of the file's encoding, if specified
     Optional<Input> read(Place named, String file, Optional<String> encoding) {
-        Charset stated;
+        return charset(named, encoding)
+                .flatMap(it -> load(named, file, SET_ENCODING, path -> text(path, it)));
+    }
+
+    /// The same for a file of any size, which may be compressed by gzip.
+    Optional<TextStream> stream(Place named, String file, Optional<String> encoding) {
+        return charset(named, encoding)
+                .flatMap(it -> load(named, file, SET_ENCODING, path -> stream(path, it)));
+    }
+
+    private static TextStream stream(Path path, Charset encoding) throws IOException {
+        TextStream.Source source = () -> Files.newInputStream(path);
+        if (!Files.isRegularFile(path)) {
+            var piped = bytes(path); // A pipe can be read only once.
+            source = () -> new ByteArrayInputStream(piped);
+        }
+        try (var in = source.unpacked()) {
+            requireText(in.readNBytes(BinaryFileTypes.MAGIC_BYTES));
+        }
+        return new TextStream(path.toString(), source, encoding);
+    }
+
+    private static Input text(Path path, Charset encoding) throws IOException {
+        var bytes = bytes(path);
+        requireText(bytes);
+        return new Input(path.toString(), new TextFile(path.toString(), bytes, encoding).text());
+    }
+
+    private static byte[] bytes(Path path) throws IOException {
+        return TextFile.readWithinLimit(path)
+                .orElseThrow(() ->
+                        new IllegalArgumentException("is too large; a file must be at most 64 MB"));
+    }
+
+    private static void requireText(byte[] bytes) {
+        var foreign = BinaryFileTypes.describe(bytes);
+        if (foreign.isPresent()) {
+            throw new IllegalArgumentException("is not text; it is " + foreign.get());
+        }
+    }
+
+    private Optional<Charset> charset(Place named, Optional<String> encoding) {
         try {
-            stated = Charset.forName(encoding.orElse("UTF-8"));
+            return Optional.of(Charset.forName(encoding.orElse("UTF-8")));
         } catch (IllegalArgumentException _) {
             problems.add(
                     named,
@@ -66,11 +115,10 @@ public record DataFiles(
                             .formatted(encoding.orElseThrow()));
             return Optional.empty();
         }
-        return read(
-                named, file, stated, ", or set 'encoding' to its encoding, such as windows-1252");
     }
 
-    private Optional<Input> read(Place named, String file, Charset encoding, String otherRemedy) {
+    private <T> Optional<T> load(
+            Place named, String file, String otherRemedy, IOFunction<Path, T> loader) {
         var beside = baseDirectory(named);
         if (beside.isEmpty()) {
             problems.add(
@@ -87,24 +135,17 @@ public record DataFiles(
             return Optional.empty();
         }
         try {
-            var bytes = TextFile.readWithinLimit(path);
-            if (bytes.isEmpty()) {
-                problems.add(named, path + " is too large; a file must be at most 64 MB");
-                return Optional.empty();
-            }
-            var foreign = BinaryFileTypes.describe(bytes.get());
-            if (foreign.isPresent()) {
-                problems.add(named, path + " is not text; it is " + foreign.get());
-                return Optional.empty();
-            }
-            var name = path.toString();
-            return Optional.of(new Input(name, new TextFile(name, bytes.get(), encoding).text()));
+            return Optional.of(loader.apply(path));
         } catch (NoSuchFileException e) {
             problems.add(named, "no such file: " + path);
         } catch (AccessDeniedException e) {
             problems.add(named, path + " cannot be read: permission denied");
         } catch (InvalidTextException e) {
             problems.add(named, e.getMessage() + otherRemedy);
+        } catch (IllegalArgumentException e) {
+            problems.add(named, path + " " + e.getMessage());
+        } catch (EOFException _) {
+            problems.add(named, path + " is cut off; unpack what is left of it with zcat");
         } catch (IOException e) {
             problems.add(
                     named,

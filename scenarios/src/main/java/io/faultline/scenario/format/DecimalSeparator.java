@@ -56,6 +56,11 @@ record DecimalSeparator(char decimalMark, boolean isCertain) {
         return GROUPED_NUMBER.matcher(text).matches() && !text.startsWith("0") ? 0 : mark;
     }
 
+    /// Whether [Double#parseDouble] reads a text rightly. It is much faster than [#parseNumber].
+    boolean readsAsWritten(String text) {
+        return decimalMark == '.' ? ToolNumbers.isPlain(text) : ToolNumbers.isWhole(text);
+    }
+
     /// Parses a number.
     ///
     /// @throws IllegalArgumentException if the text is not a number, or is ambiguous

@@ -1,17 +1,22 @@
 package io.faultline.scenario.format;
 
 import io.faultline.kernel.random.Distribution;
-import io.faultline.scenario.format.DataFiles.Input;
+import io.faultline.kernel.random.Percentiles;
+import io.faultline.report.text.Quantity;
 import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.toolchain.text.TextStream;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// Builds an empirical latency distribution from a file of measurements, for scenario values such
@@ -26,6 +31,7 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
                     new PrometheusJson(),
                     new OtlpSpans(),
                     new K6Output(),
+                    new HeyOutput(),
                     new PrometheusText(),
                     new GcLog(),
                     new PercentileOutput(),
@@ -41,10 +47,10 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
     private static final Pattern FILE_NAME_PATTERN =
             Pattern.compile("file\\s*=.*|.*\\.\\p{Alpha}\\w*|.*[/\\\\].*");
     private static final List<String> OPTION_NAMES =
-            List.of("file", "unit", "column", "tag", "series", "tail", "encoding");
+            List.of("file", "unit", "column", "tag", "series", "count", "tail", "encoding");
 
-    /// The number of leading characters from which the file's format is detected.
-    private static final int FORMAT_DETECTION_CHARS = 20_000;
+    /// With more percentiles, the shape between them hardly matters.
+    private static final int FEW_PERCENTILES = 8;
 
     /// A histogram may count billions of values, which would make no comparison sharper.
     private static final long MAX_SAMPLES = 10_000_000;
@@ -77,12 +83,32 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
             problems.add(named.place(), "tail must be pareto; got '%s'".formatted(tail));
             return Optional.empty();
         }
-        var measured = readSeries(named.place(), options).map(LatencySeries::distribution);
+        var measured = readSeries(named.place(), options).map(LatencySeries::delays);
         if (tail == null) {
             return measured.map(it -> it);
         }
         return measured.map(
                 it -> MeasuredTail.of(it).<Distribution>map(MeasuredTail::extended).orElse(it));
+    }
+
+    /// Tells the user what a few inline percentiles leave open.
+    void noteAssumedShape(Yaml node) {
+        if (!(node instanceof Scalar(_, var text, _))
+                || !text.startsWith("empirical(")
+                || splitArguments(text).size() > FEW_PERCENTILES) {
+            return;
+        }
+        try {
+            if (Distributions.SYNTAX.parse().apply(text) instanceof Percentiles stated) {
+                dataFiles
+                        .noteListener()
+                        .accept(
+                                "%s: the shape between the percentiles is assumed, and implies a mean of %s; if yours differs, add percentiles"
+                                        .formatted(text, Quantity.time(Math.round(stated.mean()))));
+            }
+        } catch (IllegalArgumentException _) {
+            // The setting that has the value reports it.
+        }
     }
 
     /// The same for the arguments of `empirical`, as in `rtt.csv,ms`.
@@ -94,7 +120,7 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
     /// Reads a file and echoes its summary, or reports a problem and returns empty.
     Optional<LatencySeries> readSeries(Place named, Map<String, String> options) {
         var input =
-                dataFiles.read(
+                dataFiles.stream(
                         named, options.get("file"), Optional.ofNullable(options.get("encoding")));
         if (input.isEmpty()) {
             return Optional.empty();
@@ -104,7 +130,7 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
             var series = seriesIn(file);
             file.note(series.summary());
             return Optional.of(series);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | UncheckedIOException e) {
             problems.add(named, input.get().name() + ": " + e.getMessage());
             return Optional.empty();
         }
@@ -117,12 +143,11 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
     /// @throws IllegalArgumentException if the file has no valid times
     public Optional<double[]> readSortedNanos(
             Place named, String file, Optional<String> rows, Map<String, String> options) {
-        return dataFiles
-                .read(named, file)
-                .map(input -> rows.map(text -> keepLinesContaining(text, input)).orElse(input))
+        return dataFiles.stream(named, file, Optional.empty())
                 .map(input -> {
                     try {
-                        return samplesOf(seriesIn(new LatencyFile(dataFiles, input, options)));
+                        var kept = rows.map(text -> keepLinesContaining(text, input)).orElse(input);
+                        return samplesOf(seriesIn(new LatencyFile(dataFiles, kept, options)));
                     } catch (IllegalArgumentException e) {
                         throw new IllegalArgumentException(input.name() + ": " + e.getMessage(), e);
                     }
@@ -143,18 +168,24 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
     }
 
     /// Keeps the header line and the lines that contain a text.
-    private static Input keepLinesContaining(String text, Input input) {
-        var lines = input.text().lines().toList();
-        var kept =
-                IntStream.range(0, lines.size())
-                        .filter(i -> i == 0 || lines.get(i).contains(text))
-                        .mapToObj(lines::get)
-                        .collect(Collectors.joining("\n", "", "\n"));
-        if (kept.lines().count() < 2) {
-            throw new IllegalArgumentException(
-                    "%s: no line contains '%s'".formatted(input.name(), text));
+    private TextStream keepLinesContaining(String text, TextStream input) {
+        var kept = new ArrayList<String>();
+        new LatencyFile(dataFiles, input, Map.of())
+                .forEachLine((line, number) -> {
+                    if (number == 1 || line.contains(text)) {
+                        kept.add(line + "\n");
+                    }
+                });
+        if (kept.size() < 2) {
+            throw new IllegalArgumentException("no line contains '%s'".formatted(text));
         }
-        return new Input(input.name(), kept);
+        var bytes = String.join("", kept).getBytes(StandardCharsets.UTF_8);
+        try {
+            return new TextStream(
+                    input.name(), () -> new ByteArrayInputStream(bytes), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Parses the arguments of `empirical(…)`, or reports a problem and returns an empty map.
@@ -169,7 +200,7 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
             if (!OPTION_NAMES.contains(name) || options.containsKey(name)) {
                 problems.add(
                         named,
-                        "empirical takes a file and its unit, column, tag, series, tail or"
+                        "empirical takes a file and its unit, column, tag, series, count, tail or"
                                 + " encoding, as in"
                                 + " empirical(rtt.csv,ms); got '%s'".formatted(argument));
                 return Map.of();
@@ -180,7 +211,7 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
     }
 
     private static LatencySeries seriesIn(LatencyFile file) {
-        var series = readAnyFormat(file);
+        var series = withStatedCount(file, readAnyFormat(file));
         for (var option : file.unusedOptions()) {
             file.note(
                     "'%s' is ignored, because the format is %s".formatted(option, series.format()));
@@ -188,11 +219,31 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
         return series;
     }
 
+    private static LatencySeries withStatedCount(LatencyFile file, LatencySeries series) {
+        if (!(series.distribution() instanceof Percentiles stated)) {
+            return series;
+        }
+        var count = file.option("count").orElse("");
+        if (count.isEmpty()) {
+            if (stated.count() == 0) {
+                file.note(
+                        "does not say how many values it describes, so its tail is uncertain; if"
+                                + " you know, add count=N after the file's name");
+            }
+            return series;
+        }
+        if (!count.matches("[1-9]\\d{0,14}")) {
+            throw new IllegalArgumentException(
+                    "count must be a whole number above 0, as in count=5000; got '%s'"
+                            .formatted(count));
+        }
+        return series.withDistribution(
+                new Percentiles(stated.points(), Long.parseLong(count), stated.areBuckets(), 0));
+    }
+
     private static LatencySeries readAnyFormat(LatencyFile file) {
-        var input = file.input();
-        var beginning =
-                input.text().substring(0, Math.min(FORMAT_DETECTION_CHARS, input.text().length()));
-        if (IntervalLog.isIntervalLog(input, beginning)) {
+        var beginning = file.beginning();
+        if (IntervalLog.isIntervalLog(file)) {
             return new IntervalLog(file).read();
         }
         for (var format : FORMATS) {

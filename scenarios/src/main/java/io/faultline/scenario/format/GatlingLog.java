@@ -23,7 +23,13 @@ final class GatlingLog implements LatencyFormat {
     /// The end of a message that answers no request, as on a WebSocket.
     private static final String NO_END = Long.toString(Long.MIN_VALUE);
 
-    private record Request(String label, String start, String end, boolean hasFailed) {}
+    /// The message of a failure that is no failed check of a response, such as
+    /// `j.n.ConnectException: Connection refused`.
+    private static final Pattern NO_RESPONSE =
+            Pattern.compile("[\\w.$]+Exception\\b|Request timeout|Premature close");
+
+    private record Request(
+            String label, String start, String end, boolean hasFailed, String message) {}
 
     @Override
     public boolean recognises(String beginning) {
@@ -32,36 +38,33 @@ final class GatlingLog implements LatencyFormat {
 
     @Override
     public LatencySeries read(LatencyFile file) {
-        var text = file.input().text();
-        var samples = new LabelledSamples();
-        long unanswered = 0;
-        long line = 0;
-        for (var lines = text.lines().iterator(); lines.hasNext(); ) {
-            line++;
-            var fields = fieldsOf(lines.next());
+        var samples = new LabelledSamples(file);
+        long[] incoming = {0};
+        file.forEachLine((text, line) -> {
+            var fields = fieldsOf(text);
             int type = fields.indexOf("REQUEST");
             if (type != 0 && (type != 2 || fields.getFirst().matches("RUN|USER|GROUP|ERROR"))) {
-                continue;
+                return;
             }
             var request = requestIn(fields, type == 0 ? 2 : 4);
-            if (request.isEmpty() && lines.hasNext()) {
+            if (request.isEmpty() && line < file.input().lastLine()) {
                 throw new IllegalArgumentException(
                         "line %s: '%s' lacks the times or the status of a request; correct or remove the line"
                                 .formatted(line, String.join(" ", fields)));
             } else if (request.isEmpty()) {
                 file.note("skipped line %s, which is cut off".formatted(line));
             } else if (request.get().end().equals(NO_END)) {
-                unanswered++;
+                incoming[0]++;
             } else {
                 add(request.get(), line, samples);
             }
-        }
-        if (unanswered > 0) {
+        });
+        if (incoming[0] > 0) {
             file.note(
                     "skipped %s without a response time"
-                            .formatted(Quantity.count(unanswered, "incoming message")));
+                            .formatted(Quantity.count(incoming[0], "incoming message")));
         }
-        return samples.toSeries(file, "Gatling log");
+        return samples.toSeries("Gatling log");
     }
 
     /// A spreadsheet may have added quotes.
@@ -85,7 +88,8 @@ final class GatlingLog implements LatencyFormat {
                                 group.isEmpty() ? name : group + " / " + name,
                                 fields.get(start),
                                 fields.get(status - 1),
-                                fields.get(status).equals("KO")));
+                                fields.get(status).equals("KO"),
+                                status + 1 < fields.size() ? fields.get(status + 1) : ""));
             }
         }
         return Optional.empty();
@@ -99,7 +103,16 @@ final class GatlingLog implements LatencyFormat {
                     "line %s: the request ends at %s, before its start at %s; remove the line"
                             .formatted(line, end, start));
         }
-        samples.add(request.label(), end - start, 1, request.hasFailed() ? 1 : 0);
+        samples.add(
+                request.label(),
+                it -> {
+                    if (request.hasFailed() && NO_RESPONSE.matcher(request.message()).lookingAt()) {
+                        it.addUnanswered(1);
+                        return;
+                    }
+                    it.add((double) (end - start) * TimeUnit.MS.nanosPerUnit());
+                    it.addErrors(request.hasFailed() ? 1 : 0);
+                });
         samples.cover(start, end);
     }
 

@@ -2,14 +2,11 @@ package io.faultline.scenario.format;
 
 import io.faultline.report.text.Quantity;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// Reads the stop-the-world pauses in the log of a JVM: those of the collector, or else all
-/// safepoints, which include them.
+/// safepoints, which include them. ZGC's allocation stalls count as pauses in both.
 final class GcLog implements LatencyFormat {
 
     private static final Pattern SIGNATURE =
@@ -40,35 +37,42 @@ final class GcLog implements LatencyFormat {
     @Override
     public LatencySeries read(LatencyFile file) {
         var clock = new GcLogClock();
-        var unified = new UnifiedGcPauses();
-        var legacy = new LegacyGcPauses();
-        var safepoints = new ArrayList<Long>();
-        file.input()
-                .text()
-                .lines()
-                .forEach(line -> {
-                    clock.add(line);
-                    unified.add(line);
-                    legacy.add(line);
-                    addSafepoint(line, safepoints);
+        var collections = new Samples();
+        var safepoints = new Samples();
+        var unified = new UnifiedGcPauses(collections);
+        var legacy = new LegacyGcPauses(collections);
+        var stalls =
+                new AllocationStalls(nanos -> {
+                    collections.add(nanos);
+                    safepoints.add(nanos);
                 });
-        var collections = new ArrayList<>(unified.nanos());
-        collections.addAll(legacy.nanos());
-        boolean isSafepoints = choosesSafepoints(file, collections, safepoints);
+        file.forEachLine((line, _) -> {
+            stalls.add(line, clock.add(line));
+            unified.add(line);
+            legacy.add(line);
+            addSafepoint(line, safepoints);
+        });
+        unified.finish();
+        long periods = stalls.finish(file);
+        boolean isSafepoints =
+                choosesSafepoints(
+                        file, collections.count() - periods, safepoints.count() - periods);
+        if (collections.isEmpty() && safepoints.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "is a GC log without pauses; log for longer, and with -Xlog:gc*, which ZGC"
+                            + " needs to show them");
+        }
         if (!isSafepoints) {
             legacy.noteIncomplete(file);
         }
-        var counts = new TreeMap<BigDecimal, Long>();
-        (isSafepoints ? safepoints : collections)
-                .forEach(nanos -> counts.merge(BigDecimal.valueOf(nanos), 1L, Long::sum));
-        return LatencySeries.ofSamples(
-                isSafepoints ? "JVM safepoint log" : "GC log",
-                LatencySeries.Subject.PAUSE,
-                counts,
-                clock.span());
+        return (isSafepoints ? safepoints : collections)
+                .toSeries(
+                        isSafepoints ? "JVM safepoint log" : "GC log",
+                        LatencySeries.Subject.PAUSE,
+                        clock.span());
     }
 
-    private static void addSafepoint(String line, List<Long> safepoints) {
+    private static void addSafepoint(String line, Samples safepoints) {
         var safepoint = SAFEPOINT.matcher(line);
         if (safepoint.find()) {
             safepoints.add(Long.parseLong(safepoint.group(1)));
@@ -79,18 +83,12 @@ final class GcLog implements LatencyFormat {
         }
     }
 
-    private static boolean choosesSafepoints(
-            LatencyFile file, List<Long> collections, List<Long> safepoints) {
-        if (collections.isEmpty() && safepoints.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "is a GC log without pauses; log for longer, and with -Xlog:gc*, which ZGC"
-                            + " needs to show them");
-        }
+    private static boolean choosesSafepoints(LatencyFile file, long collections, long safepoints) {
         var names = new ArrayList<String>();
-        if (!collections.isEmpty()) {
+        if (collections > 0 || safepoints == 0) {
             names.add(COLLECTIONS);
         }
-        if (!safepoints.isEmpty()) {
+        if (safepoints > 0) {
             names.add(SAFEPOINTS);
         }
         if (names.size() == 1 || file.option("series").isPresent()) {
@@ -98,7 +96,7 @@ final class GcLog implements LatencyFormat {
         }
         file.note(
                 "the collector's pauses are read; series=safepoints reads the %s instead, which include them"
-                        .formatted(Quantity.count(safepoints.size(), "safepoint")));
+                        .formatted(Quantity.count(safepoints, "safepoint")));
         return false;
     }
 }

@@ -33,7 +33,8 @@ final class GcLogClock {
     private final Timeline uptime = new Timeline();
     private final Timeline dates = new Timeline();
 
-    void add(String line) {
+    /// @return the time of the line in seconds; NaN if it has none
+    double add(String line) {
         if ((line.contains("Using ") || line.startsWith("Command"))
                 && JVM_START.matcher(line).find()) {
             uptime.restart();
@@ -42,25 +43,22 @@ final class GcLogClock {
         var decorator = DECORATOR.matcher(line);
         if ((line.startsWith("[") || line.contains("] GC(")) && decorator.find()) {
             long unit = Quantity.nanosPer(decorator.group(2));
-            uptime.add(ToolNumbers.decimal(decorator.group(1)) * unit / 1e9);
-            return;
+            return uptime.add(ToolNumbers.decimal(decorator.group(1)) * unit / 1e9);
         }
         var legacy = LEGACY_UPTIME.matcher(line);
         if (legacy.lookingAt()) {
-            uptime.add(ToolNumbers.decimal(legacy.group(1)));
-            return;
+            return uptime.add(ToolNumbers.decimal(legacy.group(1)));
         }
         var date = LEADING_DATE.matcher(line);
-        if (date.lookingAt()) {
-            addDate(date.group(1).replace(',', '.'));
-        }
+        return date.lookingAt() ? addDate(date.group(1).replace(',', '.')) : Double.NaN;
     }
 
-    private void addDate(String text) {
+    private double addDate(String text) {
         try {
-            dates.add(OffsetDateTime.parse(text, DATE_FORMAT).toInstant().toEpochMilli() / 1e3);
+            return dates.add(
+                    OffsetDateTime.parse(text, DATE_FORMAT).toInstant().toEpochMilli() / 1e3);
         } catch (DateTimeParseException e) {
-            // Two threads wrote at once; the next line has the time.
+            return Double.NaN; // Two threads wrote at once; the next line has the time.
         }
     }
 
@@ -82,11 +80,12 @@ final class GcLogClock {
         private double last = Double.NaN;
         private double wentBackTo = Double.NaN;
 
-        void add(double time) {
+        /// Returns the time.
+        double add(double time) {
             if (time < last - TOLERANCE) {
                 if (Double.isNaN(wentBackTo)) {
                     wentBackTo = time;
-                    return;
+                    return time;
                 }
                 double start = Math.min(wentBackTo, time);
                 restart();
@@ -95,6 +94,7 @@ final class GcLogClock {
             wentBackTo = Double.NaN;
             first = Double.isNaN(first) ? time : first;
             last = Double.isNaN(last) ? time : Math.max(last, time);
+            return time;
         }
 
         void restart() {

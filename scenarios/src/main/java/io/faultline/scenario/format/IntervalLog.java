@@ -2,7 +2,6 @@ package io.faultline.scenario.format;
 
 import io.faultline.report.HistogramLogs;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.format.DataFiles.Input;
 
 import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.DoubleHistogram;
@@ -10,13 +9,9 @@ import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.HistogramLogReader;
 
 import java.io.ByteArrayInputStream;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Locale;
-import java.util.Map;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
@@ -33,6 +28,10 @@ record IntervalLog(LatencyFile file, Optional<TimeUnit> unit, Optional<String> r
     /// An interval ends with its histogram, and every encoding begins with these letters.
     private static final Pattern INTERVAL_LINE_PATTERN =
             Pattern.compile("(?:^|.*[\\s,;\"])(D?HIST[A-Za-z0-9+/]*=*)[\\s,;\"]*");
+
+    /// The length of an interval in seconds, which precedes its maximum and its histogram.
+    private static final Pattern LENGTH =
+            Pattern.compile("[,;\t\"](\\d{1,9}(?:\\.\\d+)?)[,;\t\"]+[\\d.]+[,;\t\"]+D?HIST");
 
     private static final Pattern TAG_PATTERN = Pattern.compile("[\\s\"]*Tag=([^,]*),.*");
 
@@ -52,65 +51,68 @@ record IntervalLog(LatencyFile file, Optional<TimeUnit> unit, Optional<String> r
     }
 
     /// Whether a file is such a log, by its name or by how it begins.
-    static boolean isIntervalLog(Input input, String beginning) {
-        return input.name().toLowerCase(Locale.ROOT).endsWith(".hlog")
-                || LOG_HEADER.matcher(beginning).find();
+    static boolean isIntervalLog(LatencyFile file) {
+        return file.input().name().matches("(?is).*\\.hlog(\\.gz)?")
+                || LOG_HEADER.matcher(file.beginning()).find();
     }
 
     /// @throws IllegalArgumentException if the log has no usable values, or no valid unit
     LatencySeries read() {
         var counted = valueUnit();
-        var counts = new TreeMap<BigDecimal, Long>();
+        var counts = new Samples();
+        double[] seconds = {0};
         var tags = new TreeSet<String>();
-        var broken = new ArrayList<Integer>();
-        var lines = file.input().text().split("\r\n|\n|\r", -1);
-        for (int i = 0; i < lines.length; i++) {
-            if (IGNORED_LINE.matcher(lines[i]).matches()) {
-                continue;
+        var broken = new LongSummaryStatistics();
+        file.forEachLine((line, number) -> {
+            if (IGNORED_LINE.matcher(line).matches()) {
+                return;
             }
-            var interval = decodeInterval(lines[i]);
+            var interval = decodeInterval(line);
             if (interval.isEmpty()) {
-                broken.add(i + 1);
-                continue;
+                broken.accept(number);
+                return;
             }
-            var tag = TAG_PATTERN.matcher(lines[i]);
+            var tag = TAG_PATTERN.matcher(line);
             var found = tag.matches() ? tag.group(1) : "";
             tags.add(found);
             if (HistogramLogs.tag(found).equals(HistogramLogs.tag(requestedTag.orElse("")))) {
                 addCounts(interval.get(), counted, counts);
+                var length = LENGTH.matcher(line);
+                seconds[0] += length.find() ? Double.parseDouble(length.group(1)) : 0;
             }
-        }
+        });
         if (counts.isEmpty()) {
             throw new IllegalArgumentException(explainNoSamples(tags, broken));
         }
-        if (!broken.isEmpty()) {
+        if (broken.getCount() > 0) {
             file.note(
                     "skipped line %s%s: not a complete interval"
-                            .formatted(broken.getFirst(), moreLinesSuffix(broken)));
+                            .formatted(broken.getMin(), moreLinesSuffix(broken)));
         }
-        return LatencySeries.ofRequests("HdrHistogram log", counts, Optional.empty());
+        counts.cover(0, Math.round(seconds[0] * 1e9));
+        return counts.toRequests(file, "HdrHistogram log");
     }
 
-    private static String moreLinesSuffix(ArrayList<Integer> broken) {
-        int more = broken.size() - 1;
+    private static String moreLinesSuffix(LongSummaryStatistics broken) {
+        long more = broken.getCount() - 1;
         return more == 0 ? "" : " and " + Quantity.count(more, "more line");
     }
 
-    private String explainNoSamples(TreeSet<String> tags, ArrayList<Integer> broken) {
+    private String explainNoSamples(TreeSet<String> tags, LongSummaryStatistics broken) {
         if (!tags.stream().allMatch(String::isEmpty)) {
             return "has no values %s; its tags are %s; choose one with tag="
                     .formatted(
                             requestedTag.map(tag -> "with the tag " + tag).orElse("without a tag"),
                             Names.listed(tags));
         }
-        return tags.isEmpty() && !broken.isEmpty()
+        return tags.isEmpty() && broken.getCount() > 0
                 ? "has no complete HdrHistogram interval; the first invalid line is %s"
-                        .formatted(broken.getFirst())
+                        .formatted(broken.getMin())
                 : "has no values";
     }
 
     private TimeUnit valueUnit() {
-        boolean isOurs = file.input().text().contains(FAULTLINE_MARKER);
+        boolean isOurs = file.beginning().contains(FAULTLINE_MARKER);
         if (isOurs && unit.filter(it -> it != TimeUnit.NS).isPresent()) {
             throw new IllegalArgumentException(
                     "is a Faultline log, which is in nanoseconds, but the scenario says %s;"
@@ -139,10 +141,9 @@ record IntervalLog(LatencyFile file, Optional<TimeUnit> unit, Optional<String> r
         }
     }
 
-    private static void addCounts(
-            EncodableHistogram histogram, TimeUnit unit, Map<BigDecimal, Long> counts) {
+    private static void addCounts(EncodableHistogram histogram, TimeUnit unit, Samples counts) {
         ObjLongConsumer<Double> add =
-                (value, count) -> counts.merge(toNanos(value, unit), count, Long::sum);
+                (value, count) -> counts.add(value * unit.nanosPerUnit(), count);
         switch (histogram) {
             case AbstractHistogram whole -> {
                 for (var it : whole.recordedValues()) {
@@ -158,9 +159,5 @@ record IntervalLog(LatencyFile file, Optional<TimeUnit> unit, Optional<String> r
             }
             default -> throw new IllegalArgumentException("is a log of " + histogram.getClass());
         }
-    }
-
-    private static BigDecimal toNanos(double value, TimeUnit unit) {
-        return Numbers.exactly(value).multiply(BigDecimal.valueOf(unit.nanosPerUnit()));
     }
 }

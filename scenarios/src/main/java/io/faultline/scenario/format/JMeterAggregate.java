@@ -30,7 +30,7 @@ final class JMeterAggregate implements LatencyFormat {
         if (file.option("column").isPresent()) {
             return new CsvLatencyReader(file).read();
         }
-        var csv = ToolCsv.find(file.input().text(), JMeterAggregate::isHeader).orElseThrow();
+        var csv = ToolCsv.find(file.beginning(), JMeterAggregate::isHeader).orElseThrow();
         if (!csv.header().contains("Median")) {
             throw new IllegalArgumentException(
                     "JMeter's summary report has no percentiles; save the aggregate report, or the"
@@ -57,8 +57,7 @@ final class JMeterAggregate implements LatencyFormat {
         var mean = OptionalDouble.of(row.number(AVERAGE) * nanos);
         return LatencySeries.ofRequests(
                 "JMeter aggregate report",
-                PercentileList.toDistribution(file, points, count, mean),
-                count);
+                PercentileList.toDistribution(file, points, count, mean));
     }
 
     private static Row choose(LatencyFile file, Map<String, Row> rows) {

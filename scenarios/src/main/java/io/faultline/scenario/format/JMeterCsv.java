@@ -89,7 +89,7 @@ final class JMeterCsv {
     }
 
     void read(LatencyFile file) {
-        var csv = find(file.input().text()).orElseThrow();
+        var csv = find(file.beginning()).orElseThrow();
         if (!csv.header().contains(column)) {
             throw new IllegalArgumentException(
                     "has no column '%s'%s".formatted(column, Names.known(column, csv.header())));
@@ -113,7 +113,13 @@ final class JMeterCsv {
             failures = row.count("ErrorCount");
         }
         samples.add(
-                new Sample(row.text("label"), kindOf(row), row.number(column), count, failures));
+                new Sample(
+                        row.text("label"),
+                        kindOf(row),
+                        row.number(column),
+                        count,
+                        failures,
+                        row.text("responseCode")));
         var elapsed = row.text("elapsed");
         long length = count == 1 && ToolNumbers.isWhole(elapsed) ? Long.parseLong(elapsed) : 0;
         startOf(row.text("timeStamp")).ifPresent(start -> samples.cover(start, length));

@@ -18,11 +18,11 @@ final class JMeterResults implements LatencyFormat {
 
     @Override
     public LatencySeries read(LatencyFile file) {
-        var text = file.input().text();
+
         var column = file.option("column");
         int time = SamplesColumn.indexOfColumn(TIMES, column.orElse("elapsed"));
         var unit = file.unit().orElse(TimeUnit.MS);
-        boolean isXml = JMeterXml.recognises(text);
+        boolean isXml = JMeterXml.recognises(file.beginning());
         if (!isXml && column.isPresent() && (time < 0 || unit != TimeUnit.MS)) {
             // A test may save custom variables, in any unit.
             return new CsvLatencyReader(file).read();
@@ -32,7 +32,7 @@ final class JMeterResults implements LatencyFormat {
                     "has no time '%s'%s".formatted(column.get(), Names.known(column.get(), TIMES)));
         }
         TimeUnit.agreed(Optional.of(TimeUnit.MS), file.unit(), "JMeter's times are in", "the unit");
-        var samples = new JMeterSamples(!isXml && column.isPresent());
+        var samples = new JMeterSamples(file, !isXml && column.isPresent());
         if (isXml) {
             new JMeterXml(TIMES.get(time), samples).read(file);
         } else {

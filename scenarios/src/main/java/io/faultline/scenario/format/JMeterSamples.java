@@ -2,6 +2,8 @@ package io.faultline.scenario.format;
 
 import io.faultline.report.text.Quantity;
 
+import java.util.function.Consumer;
+
 /// Collects JMeter's samples so that no request counts twice: a transaction is the sum of its
 /// requests, and a sub-sample, such as a redirect, is a part of one.
 final class JMeterSamples {
@@ -14,17 +16,26 @@ final class JMeterSamples {
 
     /// @param millis the sum of the times of all that it stands for
     /// @param count JMeter's `SampleCount`, which exceeds 1 in statistical mode
-    record Sample(String label, Kind kind, double millis, long count, long failures) {}
+    /// @param responseCode which names an exception if there was no response
+    record Sample(
+            String label,
+            Kind kind,
+            double millis,
+            long count,
+            long failures,
+            String responseCode) {}
 
     private final boolean takesEachRow;
-    private final LabelledSamples all = new LabelledSamples();
-    private final LabelledSamples requests = new LabelledSamples();
+    private final LabelledSamples all;
+    private final LabelledSamples requests;
     private long transactions;
     private long subSamples;
     private long batches;
 
     /// @param takesEachRow whether each row is one value, as in any other CSV file
-    JMeterSamples(boolean takesEachRow) {
+    JMeterSamples(LatencyFile file, boolean takesEachRow) {
+        all = new LabelledSamples(file);
+        requests = new LabelledSamples(file);
         this.takesEachRow = takesEachRow;
     }
 
@@ -36,10 +47,20 @@ final class JMeterSamples {
     void add(Sample sample) {
         long count = takesEachRow ? 1 : Math.max(1, sample.count());
         long failures = Math.min(count, sample.failures());
-        all.add(sample.label(), sample.millis() / count, count, failures);
+        Consumer<Samples> addition =
+                it -> {
+                    if (failures == count
+                            && sample.responseCode().startsWith("Non HTTP response code")) {
+                        it.addUnanswered(count);
+                        return;
+                    }
+                    it.add(sample.millis() * TimeUnit.MS.nanosPerUnit() / count, count);
+                    it.addErrors(failures);
+                };
+        all.add(sample.label(), addition);
         batches += sample.count() > 1 ? 1 : 0;
         switch (sample.kind()) {
-            case REQUEST -> requests.add(sample.label(), sample.millis() / count, count, failures);
+            case REQUEST -> requests.add(sample.label(), addition);
             case TRANSACTION -> transactions++;
             case SUB_SAMPLE -> subSamples++;
         }
@@ -63,7 +84,7 @@ final class JMeterSamples {
                                             : "only their means are known, so the tail is too"
                                                     + " short"));
         }
-        return choose(file).toSeries(file, JMeterResults.FORMAT);
+        return choose(file).toSeries(JMeterResults.FORMAT);
     }
 
     private LabelledSamples choose(LatencyFile file) {

@@ -3,7 +3,10 @@ package io.faultline.scenario.format;
 import io.faultline.scenario.format.JMeterSamples.Kind;
 import io.faultline.scenario.format.JMeterSamples.Sample;
 
-import java.io.StringReader;
+import org.apache.commons.io.IOUtils;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -36,15 +39,16 @@ final class JMeterXml {
     }
 
     void read(LatencyFile file) {
-        var text = file.input().text();
+        var text = file.beginning();
         var document = text.stripLeading();
         long linesAbove =
                 text.chars()
                         .limit(text.length() - document.length())
                         .filter(c -> c == '\n')
                         .count();
-        try {
-            var xml = newFactory().createXMLStreamReader(new StringReader(document));
+        try (var in = file.input().open()) {
+            IOUtils.skipFully(in, text.length() - document.length());
+            var xml = newFactory().createXMLStreamReader(in);
             while (xml.hasNext()) {
                 xml.next();
                 if (xml.isStartElement() && isSample(xml)) {
@@ -53,10 +57,12 @@ final class JMeterXml {
                     enclosing.pop();
                 }
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } catch (XMLStreamException e) {
             long line =
                     linesAbove + (e.getLocation() == null ? 1 : e.getLocation().getLineNumber());
-            if (text.contains("</testResults>") || line < text.stripTrailing().lines().count()) {
+            if (line < file.input().lastLine() || isComplete(file)) {
                 throw new IllegalArgumentException(
                         "line %s is not valid XML (%s); correct it, or let JMeter save CSV"
                                 .formatted(
@@ -65,6 +71,12 @@ final class JMeterXml {
             }
             file.note("is cut off at line %s; the samples before are read".formatted(line));
         }
+    }
+
+    private static boolean isComplete(LatencyFile file) {
+        boolean[] hasEnd = {false};
+        file.forEachLine((line, _) -> hasEnd[0] |= line.contains("</testResults>"));
+        return hasEnd[0];
     }
 
     private static XMLInputFactory newFactory() {
@@ -90,7 +102,9 @@ final class JMeterXml {
             failures = (long) number(xml, "ec", line);
         }
         double millis = number(xml, timeAttribute, line);
-        samples.add(new Sample(attribute(xml, "lb"), kind, millis, count, failures));
+        samples.add(
+                new Sample(
+                        attribute(xml, "lb"), kind, millis, count, failures, attribute(xml, "rc")));
         var start = attribute(xml, "ts");
         if (ToolNumbers.isWhole(start) && Long.parseLong(start) > 0) {
             samples.cover(Long.parseLong(start), count == 1 ? (long) number(xml, "t", line) : 0);

@@ -44,8 +44,7 @@ final class JsonStream {
 
     /// Reads each document. Of JSON lines, the last may be cut off.
     static void forEachDocument(LatencyFile file, Consumer<JsonStream> document) {
-        var text = file.input().text();
-        var parser = FACTORY.createParser(ObjectReadContext.empty(), text);
+        var parser = FACTORY.createParser(ObjectReadContext.empty(), file.input().open());
         var json = new JsonStream(parser);
         boolean hasDocument = false;
         try (parser) {
@@ -55,7 +54,7 @@ final class JsonStream {
                 hasDocument = true;
             }
         } catch (JacksonException e) {
-            long last = text.stripTrailing().lines().count();
+            long last = file.input().lastLine();
             long line = e.getLocation() == null ? 1 : Math.min(last, e.getLocation().getLineNr());
             if (hasDocument && line == last) {
                 file.note("line %s is cut off, so its end is skipped".formatted(line));

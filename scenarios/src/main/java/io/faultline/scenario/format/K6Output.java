@@ -1,7 +1,6 @@
 package io.faultline.scenario.format;
 
 import io.faultline.scenario.format.K6Points.DataPoint;
-import io.faultline.scenario.format.MeasuredTable.Row;
 
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -14,7 +13,6 @@ import java.util.Set;
 final class K6Output implements LatencyFormat {
 
     private static final String VALUE = "metric_value";
-    private static final int RECOGNISED_CHARS = 20_000;
 
     @Override
     public boolean recognises(String beginning) {
@@ -39,8 +37,7 @@ final class K6Output implements LatencyFormat {
 
     @Override
     public LatencySeries read(LatencyFile file) {
-        var text = file.input().text();
-        var beginning = text.substring(0, Math.min(RECOGNISED_CHARS, text.length()));
+        var beginning = file.beginning();
         var table = table(beginning);
         if (table.isPresent()) {
             return readCsv(file, table.get());
@@ -51,14 +48,14 @@ final class K6Output implements LatencyFormat {
         if (!hasPoints(JsonStream.namesIn(beginning))) {
             return new K6Summary().readJson(file);
         }
-        var points = new K6Points();
+        var points = new K6Points(file);
         JsonStream.forEachDocument(
                 file,
                 json -> {
                     json.forEachElement(() -> readEntry(json, points)); // After jq --slurp.
                     readEntry(json, points);
                 });
-        return points.read(file, "k6 JSON");
+        return points.read("k6 JSON");
     }
 
     private static LatencySeries readCsv(LatencyFile file, MeasuredTable table) {
@@ -72,9 +69,9 @@ final class K6Output implements LatencyFormat {
         int metric = table.names().indexOf("metric_name");
         int time = table.names().indexOf("timestamp");
         int expected = table.names().indexOf("expected_response");
-        var text = file.input().text();
-        long unfinished = text.endsWith("\n") ? -1 : text.lines().count();
-        var points = new K6Points();
+        int status = table.names().indexOf("status");
+        long unfinished = file.input().endsWithNewline() ? -1 : file.input().lastLine();
+        var points = new K6Points(file);
         table.forEachRow(
                 file,
                 row -> {
@@ -84,21 +81,22 @@ final class K6Output implements LatencyFormat {
                         file.note("line %s is cut off, so it is skipped".formatted(row.line()));
                         return;
                     }
-                    var cell = new Row(row.line(), List.of(row.cell(value)));
+
                     points.add(
                             row.cell(metric),
                             new DataPoint(
                                     row.cell(time),
                                     unit ->
                                             new TimeColumn(
-                                                            0,
+                                                            value,
                                                             table.decimals(),
                                                             Optional.of(unit),
                                                             -1)
-                                                    .nanos(cell),
-                                    row.cell(expected).equalsIgnoreCase("false")));
+                                                    .nanos(row),
+                                    row.cell(expected).equalsIgnoreCase("false"),
+                                    row.cell(status)));
                 });
-        return points.read(file, "k6 CSV");
+        return points.read("k6 CSV");
     }
 
     /// Reads the declaration of a metric, or one of its points.
@@ -123,24 +121,25 @@ final class K6Output implements LatencyFormat {
                 new DataPoint(
                         data.getOrDefault("time", ""),
                         unit -> toNanos(value, unit),
-                        "false".equals(data.get("expected_response"))));
+                        "false".equals(data.get("expected_response")),
+                        data.getOrDefault("status", "")));
     }
 
     private static void readData(JsonStream json, String field, Map<String, String> data) {
         data.put(field, json.text());
         json.forEachProperty(tag -> {
-            if (tag.equals("expected_response")) {
+            if (tag.equals("expected_response") || tag.equals("status")) {
                 data.put(tag, json.text());
             }
         });
     }
 
-    private static BigDecimal toNanos(BigDecimal value, TimeUnit unit) {
+    private static double toNanos(BigDecimal value, TimeUnit unit) {
         if (value.signum() < 0) {
             throw new IllegalArgumentException(
                     "a time must not be negative; got '%s'; remove that point, or choose another metric with series=NAME"
                             .formatted(value));
         }
-        return value.multiply(BigDecimal.valueOf(unit.nanosPerUnit()));
+        return value.doubleValue() * unit.nanosPerUnit();
     }
 }

@@ -1,66 +1,94 @@
 package io.faultline.scenario.format;
 
-import io.faultline.report.text.Quantity;
-
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
 
 /// Collects the data points of a k6 run, and reads those of the chosen metric.
 final class K6Points {
 
-    /// @param nanos parses the value in a unit; only those of the chosen metric are parsed
-    record DataPoint(String time, Function<TimeUnit, BigDecimal> nanos, boolean hasFailed) {}
+    /// @param nanos parses the value in a unit; only those that may be chosen are parsed
+    /// @param status that of HTTP, which is 0 if there was no response
+    record DataPoint(
+            String time, ToDoubleFunction<TimeUnit> nanos, boolean hasFailed, String status) {}
 
+    /// The points of the metrics that are read together.
+    private static final class Tally {
+        private final Samples samples = new Samples();
+        private String first = "";
+        private String last = "";
+
+        /// Matters only if these metrics are chosen in the end.
+        private IllegalArgumentException invalid;
+
+        void add(String metric, DataPoint point, TimeUnit unit) {
+            first = first.isEmpty() ? point.time() : first;
+            last = point.time();
+            if (metric.startsWith("http_req_") && point.status().equals("0")) {
+                samples.addUnanswered(1);
+                return;
+            }
+            try {
+                samples.add(point.nanos().applyAsDouble(unit));
+                samples.addErrors(point.hasFailed() ? 1 : 0);
+            } catch (IllegalArgumentException e) {
+                invalid = invalid == null ? e : invalid;
+            }
+        }
+    }
+
+    private final LatencyFile file;
+    private final TimeUnit unit;
+    private final String preferred;
     private final Set<String> metrics = new HashSet<>();
     private final Set<String> notTimes = new HashSet<>();
-    private final Map<String, List<DataPoint>> times = new TreeMap<>();
+    private final Set<String> times = new TreeSet<>();
+    private final Tally named = new Tally();
+    private final Tally matching = new Tally();
+
+    K6Points(LatencyFile file) {
+        this.file = file;
+        unit = file.unit().orElse(TimeUnit.MS);
+        preferred = file.option("series").orElse(K6Metrics.DEFAULT);
+    }
 
     void declareNotTime(String metric) {
         notTimes.add(metric);
     }
 
     void add(String metric, DataPoint point) {
-        metrics.add(metric);
-        if (K6Metrics.mayBeTime(metric) && !notTimes.contains(metric)) {
-            times.computeIfAbsent(metric, _ -> new ArrayList<>()).add(point);
+        if (metrics.add(metric) && K6Metrics.mayBeTime(metric) && !notTimes.contains(metric)) {
+            times.add(metric);
+        }
+        if (!times.contains(metric)) {
+            return;
+        }
+        if (metric.equals(preferred)) {
+            named.add(metric, point, unit);
+        } else if (!times.contains(preferred) && file.matchesSeries(metric)) {
+            matching.add(metric, point, unit);
         }
     }
 
-    LatencySeries read(LatencyFile file, String format) {
-        var chosen = K6Metrics.choose(file, times.keySet(), metrics.size());
-        var counts = new TreeMap<BigDecimal, Long>();
-        long failed = 0;
-        for (var metric : chosen) {
-            var unit = K6Metrics.unit(file, metric);
-            times.get(metric)
-                    .forEach(point -> counts.merge(point.nanos().apply(unit), 1L, Long::sum));
-            failed += times.get(metric).stream().filter(DataPoint::hasFailed).count();
+    LatencySeries read(String format) {
+        K6Metrics.choose(file, times, metrics.size()).forEach(it -> K6Metrics.unit(file, it));
+        var tally = times.contains(preferred) ? named : matching;
+        if (tally.invalid != null) {
+            throw tally.invalid;
         }
-        if (failed > 0) {
-            file.note(
-                    "the values include %s, as in k6's own summary"
-                            .formatted(Quantity.count(failed, "failed request")));
-        }
-        var points = times.get(chosen.getFirst());
-        return LatencySeries.ofRequests(
-                format, counts, between(points.getFirst().time(), points.getLast().time()));
+        between(tally.first, tally.last).ifPresent(it -> tally.samples.cover(0, it));
+        return tally.samples.toRequests(file, format);
     }
 
-    private static Optional<Duration> between(String first, String last) {
+    private static Optional<Long> between(String first, String last) {
         try {
-            return Optional.of(sinceEpoch(last).minus(sinceEpoch(first)))
-                    .filter(Duration::isPositive);
-        } catch (DateTimeParseException | NumberFormatException _) {
+            return Optional.of(sinceEpoch(last).minus(sinceEpoch(first)).toNanos());
+        } catch (DateTimeParseException | NumberFormatException | ArithmeticException _) {
             return Optional.empty(); // A spreadsheet has reformatted the times.
         }
     }

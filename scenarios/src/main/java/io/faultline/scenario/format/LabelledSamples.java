@@ -3,76 +3,68 @@ package io.faultline.scenario.format;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 
-import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// The response times of a load test, by the label of the request.
+/// The durations of a test whose requests have labels. Only those that the option `series` may
+/// select are kept.
 final class LabelledSamples {
 
     private static final int MAX_LISTED_LABELS = 10;
     private static final int MAX_LISTED_CHARS = 60;
 
-    private static final class Tally {
-        private final Map<Double, Long> countsByMillis = new HashMap<>();
-        private long failures;
+    private final LatencyFile file;
+    private final Optional<String> series;
+    private final Set<String> labels = new LinkedHashSet<>();
+
+    /// Those whose label is the option, and those whose label has its words.
+    private final Samples named = new Samples();
+
+    private final Samples matching = new Samples();
+
+    LabelledSamples(LatencyFile file) {
+        this.file = file;
+        series = file.option("series");
     }
 
-    private final Map<String, Tally> tallies = new LinkedHashMap<>();
-    private long firstMillis = Long.MAX_VALUE;
-    private long lastMillis = Long.MIN_VALUE;
-
-    void add(String label, double millis, long count, long failures) {
-        var tally = tallies.computeIfAbsent(label, _ -> new Tally());
-        tally.countsByMillis.merge(millis, count, Long::sum);
-        tally.failures += failures;
+    void add(String label, Consumer<Samples> addition) {
+        file.remember(label, labels);
+        if (file.matchesSeries(label)) {
+            addition.accept(matching);
+        }
+        if (series.isPresent() && series.get().equals(label)) {
+            addition.accept(named);
+        }
     }
 
     /// Extends the time for which the test ran.
     void cover(long startMillis, long endMillis) {
-        firstMillis = Math.min(firstMillis, startMillis);
-        lastMillis = Math.max(lastMillis, endMillis);
+        long nanos = TimeUnit.MS.nanosPerUnit();
+        named.cover(startMillis * nanos, endMillis * nanos);
+        matching.cover(startMillis * nanos, endMillis * nanos);
     }
 
     Set<String> labels() {
-        return tallies.keySet();
+        return labels;
+    }
+
+    /// Those of the labels that [LatencyFile#chooseSeries] chooses.
+    Samples chosen() {
+        return series.filter(labels::contains).isPresent() ? named : matching;
     }
 
     /// The labels that the option `series` selects, or else all together.
-    LatencySeries toSeries(LatencyFile file, String format) {
-        if (tallies.isEmpty()) {
-            throw new IllegalArgumentException("has no requests; check that the test has run");
+    LatencySeries toSeries(String format) {
+        if (series.isEmpty()) {
+            noteMerged(file, labels);
+        } else if (!labels.isEmpty()) {
+            file.chooseSeries(labels);
         }
-        var counts = new TreeMap<BigDecimal, Long>();
-        long failures = 0;
-        for (var label : choose(file)) {
-            var tally = tallies.get(label);
-            tally.countsByMillis.forEach((millis, count) ->
-                    counts.merge(BigDecimal.valueOf(millis).movePointRight(6), count, Long::sum));
-            failures += tally.failures;
-        }
-        var span =
-                firstMillis < lastMillis
-                        ? Optional.of(Duration.ofMillis(lastMillis - firstMillis))
-                        : Optional.<Duration>empty();
-        var series = LatencySeries.ofRequests(format, counts, span);
-        noteFailures(file, failures, series.count());
-        return series;
-    }
-
-    private Collection<String> choose(LatencyFile file) {
-        if (file.option("series").isPresent()) {
-            return file.chooseSeries(labels());
-        }
-        noteMerged(file, labels());
-        return labels();
+        return chosen().toRequests(file, format);
     }
 
     static void noteMerged(LatencyFile file, Collection<String> labels) {

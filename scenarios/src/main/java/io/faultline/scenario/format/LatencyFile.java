@@ -1,13 +1,18 @@
 package io.faultline.scenario.format;
 
-import io.faultline.scenario.format.DataFiles.Input;
+import io.faultline.report.text.Quantity;
+import io.faultline.toolchain.text.TextStream;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 
 /// A file of measured durations, with what the scenario says about it. It remembers which options
@@ -16,21 +21,65 @@ final class LatencyFile {
 
     private static final int MAX_LISTED_SERIES = 20;
 
+    /// A load test may label each request with its own URL.
+    private static final int MAX_REMEMBERED_SERIES = 100_000;
+
+    /// A line, and a report that is read as a whole, must fit into a small heap.
+    private static final int MAX_CHARS_IN_MEMORY = 16_000_000;
+
     private final DataFiles dataFiles;
-    private final Input input;
+    private final TextStream input;
     private final Map<String, String> options;
     private final Set<String> unused;
+    private final List<String> seriesWords;
 
-    LatencyFile(DataFiles dataFiles, Input input, Map<String, String> options) {
+    LatencyFile(DataFiles dataFiles, TextStream input, Map<String, String> options) {
         this.dataFiles = dataFiles;
         this.input = input;
         this.options = options;
+        seriesWords =
+                List.of(options.getOrDefault("series", "").replace('*', ' ').strip().split("\\s+"));
         unused = new TreeSet<>(options.keySet());
         unused.removeAll(Set.of("file", "encoding", "tail"));
     }
 
-    Input input() {
+    TextStream input() {
         return input;
+    }
+
+    String beginning() {
+        return input.beginning();
+    }
+
+    /// Passes each line with its number.
+    void forEachLine(ObjLongConsumer<String> action) {
+        if (input.longestLine() > MAX_CHARS_IN_MEMORY) {
+            throw new IllegalArgumentException(
+                    "has a line of %s; use the file as the tool wrote it"
+                            .formatted(Quantity.count(input.longestLine(), "character")));
+        }
+        try (var text = new BufferedReader(input.open())) {
+            long number = 0;
+            for (var line = text.readLine(); line != null; line = text.readLine()) {
+                number++;
+                action.accept(line, number);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The whole text of a tool's report.
+    String report() {
+        var text = new StringBuilder();
+        forEachLine((line, number) -> {
+            if (text.append(line).append('\n').length() > MAX_CHARS_IN_MEMORY) {
+                throw new IllegalArgumentException(
+                        "is too long for a summary at line %s; keep only the summary"
+                                .formatted(number));
+            }
+        });
+        return text.toString();
     }
 
     Optional<String> option(String name) {
@@ -66,6 +115,24 @@ final class LatencyFile {
         }
     }
 
+    /// Whether a name has all words of the option `series`.
+    boolean matchesSeries(String name) {
+        for (var word : seriesWords) {
+            if (!name.contains(word)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Adds a name for [#chooseSeries]. Those that it may choose have room of their own.
+    void remember(String name, Set<String> names) {
+        if (names.size() < MAX_REMEMBERED_SERIES * (matchesSeries(name) ? 2 : 1)
+                || name.equals(options.get("series"))) {
+            names.add(name);
+        }
+    }
+
     /// The series that the option `series` selects, to be merged: the one of that name, or the only
     /// one that contains all its words, or with `*` as a further word all that do.
     ///
@@ -76,9 +143,7 @@ final class LatencyFile {
         if (names.contains(wanted)) {
             return List.of(wanted);
         }
-        var words = List.of(wanted.replace('*', ' ').strip().split("\\s+"));
-        var matching =
-                names.stream().filter(name -> words.stream().allMatch(name::contains)).toList();
+        var matching = names.stream().filter(this::matchesSeries).toList();
         if (matching.isEmpty()) {
             throw new IllegalArgumentException(
                     names.isEmpty()

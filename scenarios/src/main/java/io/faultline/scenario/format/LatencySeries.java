@@ -6,21 +6,21 @@ import io.faultline.kernel.random.Histogram;
 import io.faultline.kernel.random.Percentiles;
 import io.faultline.report.text.Quantity;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /// The durations that a file of measurements contains.
 ///
 /// @param format the name of the file's format, for users
 /// @param distribution in nanoseconds
-/// @param count how many were measured; 0 if the file does not say
+/// @param count how many were measured, exactly; 0 if the file does not say
 /// @param span for how long they were measured, if the file says
+/// @param perSecond how often the durations occur in all that the file covers, if it says
+/// @param failed the share of requests without a response, which the distribution leaves out
 /// @param loss the share of round trips that got no reply, outside the outages
 /// @param outages the lengths of the periods without replies that such loss cannot explain
 public record LatencySeries(
@@ -29,11 +29,19 @@ public record LatencySeries(
         Distribution distribution,
         long count,
         Optional<Duration> span,
+        OptionalDouble perSecond,
+        double failed,
         double loss,
         List<Duration> outages) {
 
-    /// The most distinct values that are kept. Values are rounded to fewer digits until they fit.
-    static final int MAX_DISTINCT_VALUES = 20_000;
+    public LatencySeries {
+        span = span.filter(Duration::isPositive);
+        if (perSecond.isEmpty() && count > 0 && span.isPresent()) {
+            perSecond =
+                    OptionalDouble.of(
+                            count / (span.get().getSeconds() + span.get().getNano() / 1e9));
+        }
+    }
 
     LatencySeries(
             String format,
@@ -41,14 +49,14 @@ public record LatencySeries(
             Distribution distribution,
             long count,
             Optional<Duration> span) {
-        this(format, subject, distribution, count, span, 0, List.of());
+        this(format, subject, distribution, count, span, OptionalDouble.empty(), 0, 0, List.of());
     }
 
     /// What took that long.
     public enum Subject {
         /// A request, or anything that the file does not name.
         REQUEST,
-        /// One way of a round trip on the network.
+        /// A round trip on the network.
         MESSAGE,
         /// A pause of a whole process.
         PAUSE,
@@ -57,59 +65,69 @@ public record LatencySeries(
     }
 
     /// Requests of which the file has only percentiles or buckets.
-    static LatencySeries ofRequests(String format, Distribution distribution, long count) {
-        return new LatencySeries(format, Subject.REQUEST, distribution, count, Optional.empty());
+    static LatencySeries ofRequests(String format, Percentiles stated) {
+        return ofRequests(format, stated, Optional.empty());
     }
 
-    static LatencySeries ofRequests(
-            String format, SortedMap<BigDecimal, Long> counts, Optional<Duration> span) {
-        return ofSamples(format, Subject.REQUEST, counts, span);
+    static LatencySeries ofRequests(String format, Percentiles stated, Optional<Duration> span) {
+        return new LatencySeries(format, Subject.REQUEST, stated, stated.count(), span);
     }
 
-    /// @param counts how often each duration, in nanoseconds, was measured
-    static LatencySeries ofSamples(
-            String format,
-            Subject subject,
-            SortedMap<BigDecimal, Long> counts,
-            Optional<Duration> span) {
-        var kept = roundToSignificantDigits(counts, 18);
-        for (int digits = 6; kept.size() > MAX_DISTINCT_VALUES; digits--) {
-            kept = roundToSignificantDigits(counts, digits);
+    LatencySeries withRate(OptionalDouble rate) {
+        return new LatencySeries(
+                format, subject, distribution, count, span, rate, failed, loss, outages);
+    }
+
+    /// @param unanswered how many requests got no response
+    /// @param answered how many got one
+    LatencySeries withFailed(double unanswered, double answered) {
+        double share = unanswered == 0 ? 0 : unanswered / (unanswered + answered);
+        return new LatencySeries(
+                format, subject, distribution, count, span, perSecond, share, loss, outages);
+    }
+
+    LatencySeries withDistribution(Percentiles stated) {
+        return new LatencySeries(
+                format, subject, stated, stated.count(), span, perSecond, failed, loss, outages);
+    }
+
+    /// What `empirical` draws from. For round trips these are one-way delays, of which two add up
+    /// to a round trip: half of all messages take half of the fastest one, and the others the rest.
+    public Distribution delays() {
+        if (subject != Subject.MESSAGE) {
+            return distribution;
         }
-        var distribution =
-                kept.values().stream().allMatch(count -> count == 1)
-                        ? new Empirical(List.copyOf(kept.keySet()))
-                        : Histogram.of(kept);
-        long count = counts.values().stream().reduce(0L, Math::addExact);
-        return new LatencySeries(format, subject, distribution, count, span);
+        double base = Math.floor(distribution.min() / 2);
+        var delays = new TreeMap<>(Map.of(base, count));
+        if (distribution instanceof Histogram trips) {
+            for (int i = 0; i < trips.bars().size(); i++) {
+                delays.merge(trips.bars().get(i).value() - base, trips.count(i), Long::sum);
+            }
+        } else if (distribution instanceof Empirical(var trips)) {
+            trips.forEach(it -> delays.merge(it - base, 1L, Long::sum));
+        }
+        return Histogram.of(delays);
     }
 
-    private static SortedMap<Double, Long> roundToSignificantDigits(
-            SortedMap<BigDecimal, Long> counts, int digits) {
-        var context = new MathContext(digits, RoundingMode.HALF_UP);
-        var rounded = new TreeMap<Double, Long>();
-        counts.forEach((nanos, count) ->
-                rounded.merge(
-                        nanos.round(context).setScale(0, RoundingMode.HALF_UP).doubleValue(),
-                        count,
-                        Long::sum));
-        return rounded;
-    }
-
-    /// The count, the median, the 99th percentile and the maximum, by which a user can tell whether
-    /// the file was read correctly.
+    /// The figures by which a user can tell whether the file was read correctly.
     public String summary() {
         var max =
                 distribution instanceof Percentiles it && Double.isInfinite(it.max())
                         ? "above " + time(it.points().getLast().value())
                         : time(distribution.max());
-        return "%s, %smedian %s, p99 %s, maximum %s"
+        return "%s, %smedian %s, p99 %s, maximum %s, %s %s%s"
                 .formatted(
                         format,
                         count == 0 ? "" : Quantity.count(count, "value") + ", ",
                         percentile(50),
                         percentile(99),
-                        max);
+                        max,
+                        distribution instanceof Percentiles ? "implied mean" : "mean",
+                        time(distribution.mean()),
+                        failed == 0
+                                ? ""
+                                : "; without the %s of requests that got no response"
+                                        .formatted(Quantity.share(failed)));
     }
 
     /// Says so if the file does not state it.

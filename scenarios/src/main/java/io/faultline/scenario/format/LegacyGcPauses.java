@@ -2,8 +2,6 @@ package io.faultline.scenario.format;
 
 import io.faultline.report.text.Quantity;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /// Finds the pauses in the output of `-XX:+PrintGC` and `-XX:+PrintGCDetails`, up to JDK 8.
@@ -23,7 +21,7 @@ final class LegacyGcPauses {
     private static final Pattern LENGTH = Pattern.compile("(?:^|[ ,])(\\d+[.,]\\d+) (secs|ms)$");
     private static final int MAX_LENGTH_CHARS = 30;
 
-    private final List<Long> nanos = new ArrayList<>();
+    private final Samples nanos;
     private long line;
     private long startLine;
 
@@ -35,6 +33,10 @@ final class LegacyGcPauses {
 
     private long incomplete;
     private long firstIncompleteLine;
+
+    LegacyGcPauses(Samples nanos) {
+        this.nanos = nanos;
+    }
 
     void add(String text) {
         line++;
@@ -88,10 +90,6 @@ final class LegacyGcPauses {
         firstIncompleteLine = incomplete == 0 ? startLine : firstIncompleteLine;
         incomplete++;
         depth = 0;
-    }
-
-    List<Long> nanos() {
-        return nanos;
     }
 
     /// To be called after the last line.

@@ -66,7 +66,7 @@ final class LocustStatistics implements LatencyFormat {
 
     @Override
     public LatencySeries read(LatencyFile file) {
-        var csv = ToolCsv.find(file.input().text(), LocustStatistics::isHeader).orElseThrow();
+        var csv = ToolCsv.find(file.beginning(), LocustStatistics::isHeader).orElseThrow();
         var columns = percentileColumns(csv.header());
         if (columns.isEmpty()) {
             throw new IllegalArgumentException(
@@ -111,12 +111,7 @@ final class LocustStatistics implements LatencyFormat {
         LabelledSamples.noteFailures(file, failures, distribution.count());
         var last = chosen.getFirst();
         var span = isHistory ? timeBetween(firstRows.firstEntry().getValue(), last) : spanOf(last);
-        return new LatencySeries(
-                "Locust statistics",
-                LatencySeries.Subject.REQUEST,
-                distribution,
-                distribution.count(),
-                span);
+        return LatencySeries.ofRequests("Locust statistics", distribution, span);
     }
 
     private static String nameOf(Row row) {

@@ -1,5 +1,7 @@
 package io.faultline.scenario.format;
 
+import io.faultline.toolchain.text.TextStream;
+
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,8 +21,6 @@ import java.util.stream.Stream;
 /// @param names of the columns; blank if there is no header
 /// @param top the first rows with values
 record MeasuredTable(char separator, List<String> names, List<Row> top, DecimalSeparator decimals) {
-
-    private static final int LAYOUT_CHARS = 20_000;
 
     record Row(long line, List<String> cells) {
 
@@ -50,12 +50,12 @@ record MeasuredTable(char separator, List<String> names, List<Row> top, DecimalS
         }
     }
 
-    /// @param text a file or its beginning
+    /// @param text the beginning of a file
     static Optional<MeasuredTable> of(String text) {
         var beginning =
-                text.length() < LAYOUT_CHARS
+                text.length() < TextStream.BEGINNING_CHARS
                         ? text
-                        : text.substring(0, text.lastIndexOf('\n', LAYOUT_CHARS - 1) + 1);
+                        : text.substring(0, text.lastIndexOf('\n') + 1);
         return Stream.of('\t', ';', '|', ',')
                 .flatMap(separator -> of(beginning, separator).stream())
                 .max(Comparator.comparingInt(it -> it.names.size()));
@@ -89,8 +89,9 @@ record MeasuredTable(char separator, List<String> names, List<Row> top, DecimalS
     /// Passes each row below the header, except repetitions of the header.
     void forEachRow(LatencyFile file, Consumer<Row> action) {
         Csv.forEachRow(
-                file.input().text(),
+                file.input().open(),
                 separator,
+                Long.MAX_VALUE,
                 row -> {
                     if (row.line() < top.getFirst().line()
                             || Csv.withoutTrailingBlanks(row.cells()).equals(names)) {
@@ -99,6 +100,22 @@ record MeasuredTable(char separator, List<String> names, List<Row> top, DecimalS
                     row.requireAtMost(names.size());
                     action.accept(row);
                 });
+    }
+
+    /// All rows of a table of buckets or percentiles.
+    List<Row> rows(LatencyFile file) {
+        var rows = new ArrayList<Row>();
+        forEachRow(
+                file,
+                row -> {
+                    if (rows.size() == Csv.MAX_ROWS) {
+                        throw row.error(
+                                "a table of buckets or percentiles must have at most 200 000 rows;"
+                                        + " keep one series");
+                    }
+                    rows.add(row);
+                });
+        return rows;
     }
 
     /// The first column whose name, in lower-case words, matches; -1 if there is none.

@@ -3,7 +3,6 @@ package io.faultline.scenario.format;
 import io.faultline.scenario.format.MeasuredTable.Row;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -31,10 +30,13 @@ record MetricRows(MeasuredTable table, int column) {
             return _ -> true;
         }
         var metrics = new TreeSet<String>();
-        table.forEachRow(file, row -> metrics.add(row.cell(column)));
+        table.forEachRow(file, row -> file.remember(row.cell(column), metrics));
         if (file.option("series").isPresent()) {
-            var chosen = Set.copyOf(file.chooseSeries(metrics));
-            return row -> chosen.contains(row.cell(column));
+            var chosen = file.chooseSeries(metrics);
+            return row ->
+                    chosen.size() == 1
+                            ? chosen.contains(row.cell(column))
+                            : file.matchesSeries(row.cell(column));
         }
         if (metrics.size() > 1) {
             file.note(

@@ -2,23 +2,28 @@ package io.faultline.scenario.format;
 
 import io.faultline.report.text.Quantity;
 
-import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /// Reads the durations of spans from OpenTelemetry traces in OTLP JSON. A series is a service and a
 /// span name.
 final class OtlpSpans implements LatencyFormat {
 
+    private static final String SERVICE = "service.name";
+
     /// Times are in nanoseconds since the Unix epoch; 0 if they are missing.
     private record TraceSpan(String name, long start, long end) {
-        boolean isComplete() {
-            return start > 0 && end >= start;
+        void addTo(Samples samples) {
+            if (start <= 0 || end < start) {
+                samples.skip();
+                return;
+            }
+            samples.add(end - start);
+            samples.cover(start, end);
         }
     }
 
@@ -38,44 +43,31 @@ final class OtlpSpans implements LatencyFormat {
 
     @Override
     public LatencySeries read(LatencyFile file) {
-        var series = new TreeMap<String, List<TraceSpan>>();
+        var series = new LabelledSamples(file);
         JsonStream.forEachDocument(file, json -> readDocument(json, series));
-        if (series.isEmpty()) {
+        if (series.labels().isEmpty()) {
             throw new IllegalArgumentException(
                     "it is OTLP JSON without spans; export traces, because metrics and logs cannot"
                             + " be read");
         }
-        var names = file.chooseSeries(series.keySet());
-        var chosen = names.stream().flatMap(name -> series.get(name).stream()).toList();
-        var spans = chosen.stream().filter(TraceSpan::isComplete).toList();
+        var names = file.chooseSeries(new TreeSet<>(series.labels()));
+        var spans = series.chosen();
         if (spans.isEmpty()) {
             throw new IllegalArgumentException(
                     "no span of '%s' has a startTimeUnixNano and a later endTimeUnixNano; export finished spans"
                             .formatted(names.getFirst()));
         }
-        file.noteChoice(names, series.size());
-        if (spans.size() < chosen.size()) {
+        file.noteChoice(names, series.labels().size());
+        if (spans.skipped() > 0) {
             file.note(
                     "left out %s without a valid start and end"
-                            .formatted(Quantity.count(chosen.size() - spans.size(), "span")));
+                            .formatted(Quantity.count(spans.skipped(), "span")));
         }
-        return toSeries(spans);
-    }
-
-    private static LatencySeries toSeries(List<TraceSpan> spans) {
-        var counts = new TreeMap<BigDecimal, Long>();
-        spans.stream()
-                .mapToLong(it -> it.end() - it.start())
-                .sorted()
-                .forEach(nanos -> counts.merge(BigDecimal.valueOf(nanos), 1L, Long::sum));
-        long first = spans.stream().mapToLong(TraceSpan::start).min().orElseThrow();
-        long last = spans.stream().mapToLong(TraceSpan::end).max().orElseThrow();
-        var span = Optional.of(Duration.ofNanos(last - first)).filter(Duration::isPositive);
-        return LatencySeries.ofRequests("OTLP spans", counts, span);
+        return spans.toRequests(file, "OTLP spans");
     }
 
     /// Tempo calls the list `batches`; Tempo and Jaeger may wrap it in `trace` or `result`.
-    private static void readDocument(JsonStream json, Map<String, List<TraceSpan>> series) {
+    private static void readDocument(JsonStream json, LabelledSamples series) {
         json.forEachElement(() -> readDocument(json, series));
         json.forEachProperty(name -> {
             switch (name) {
@@ -87,23 +79,30 @@ final class OtlpSpans implements LatencyFormat {
         });
     }
 
-    private static void readResource(JsonStream json, Map<String, List<TraceSpan>> series) {
+    private static void readResource(JsonStream json, LabelledSamples series) {
         var attributes = new HashMap<String, String>();
-        var spans = new ArrayList<TraceSpan>();
+        var spans = new ArrayList<TraceSpan>(); // Those that precede the name of their service.
+        Consumer<TraceSpan> add =
+                span ->
+                        series.add(
+                                attributes.getOrDefault(SERVICE, "unknown_service")
+                                        + " "
+                                        + span.name(),
+                                span::addTo);
+        Runnable read =
+                () ->
+                        (attributes.containsKey(SERVICE) ? add : (Consumer<TraceSpan>) spans::add)
+                                .accept(readSpan(json));
         json.forEachProperty(name -> {
             switch (name) {
                 case "resource" ->
                         forEachIn(json, "attributes", () -> readAttribute(json, attributes));
                 case "scopeSpans", "scope_spans", "instrumentationLibrarySpans" ->
-                        json.forEachElement(
-                                () -> forEachIn(json, "spans", () -> spans.add(readSpan(json))));
+                        json.forEachElement(() -> forEachIn(json, "spans", read));
                 default -> {}
             }
         });
-        var service = attributes.getOrDefault("service.name", "unknown_service");
-        spans.forEach(span ->
-                series.computeIfAbsent(service + " " + span.name(), _ -> new ArrayList<>())
-                        .add(span));
+        spans.forEach(add);
     }
 
     private static void forEachIn(JsonStream json, String array, Runnable element) {

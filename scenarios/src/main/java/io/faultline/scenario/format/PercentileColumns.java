@@ -3,7 +3,6 @@ package io.faultline.scenario.format;
 import io.faultline.kernel.random.Percentiles.Point;
 import io.faultline.scenario.format.MeasuredTable.Row;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +71,7 @@ record PercentileColumns(MeasuredTable table, Map<Integer, PercentileName> colum
                         .map(it ->
                                 new Point(
                                         columns.get(it.index()).percent(),
-                                        it.orUnitOf(withUnit).wholeNanos(series.row())))
+                                        it.orUnitOf(withUnit).nanos(series.row())))
                         .toList();
         long count = count(series.row());
         int means = table.column(ColumnNames.MEAN);
@@ -84,7 +83,7 @@ record PercentileColumns(MeasuredTable table, Map<Integer, PercentileName> colum
                                 .orUnitOf(withUnit)
                                 .nanosIfNumber(series.row());
         var distribution = PercentileList.toDistribution(file, points, count, mean);
-        return LatencySeries.ofRequests("CSV of percentiles", distribution, count);
+        return LatencySeries.ofRequests("CSV of percentiles", distribution);
     }
 
     private long count(Row row) {
@@ -100,8 +99,7 @@ record PercentileColumns(MeasuredTable table, Map<Integer, PercentileName> colum
                                         i -> columns.get(i).rest(),
                                         LinkedHashMap::new,
                                         Collectors.toList()));
-        var rows = new ArrayList<Row>();
-        table.forEachRow(file, rows::add);
+        var rows = table.rows(file);
         var taken = List.copyOf(columns.keySet());
         var labels = rows.stream().map(row -> table.label(row, taken)).toList();
         boolean areUnique =

@@ -5,7 +5,7 @@ import io.faultline.kernel.random.Percentiles.Point;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Builds [Percentiles] from the rows or columns in which a tool reports them.
 final class PercentileCurve {
@@ -40,14 +40,7 @@ final class PercentileCurve {
         return new Percentiles(points, count);
     }
 
-    /// How the cumulative count changes at a time: by a step, and in its slope.
-    private record Change(double step, double slope) {
-        Change plus(Change other) {
-            return new Change(step + other.step, slope + other.slope);
-        }
-    }
-
-    /// The distribution of the values of all parts together.
+    /// The distribution of the values of all parts together, at the values that they state.
     ///
     /// @throws IllegalArgumentException if one of several lacks its count or its maximum
     static Percentiles merge(List<Percentiles> parts) {
@@ -59,42 +52,27 @@ final class PercentileCurve {
                     "series without a count or a maximum cannot be merged; choose one");
         }
         long total = parts.stream().mapToLong(Percentiles::count).sum();
-        var changes = new TreeMap<Double, Change>();
-        parts.forEach(part -> addChanges(part, (double) part.count() / total, changes));
-        double max = changes.lastKey();
-        var merged = new ArrayList<Point>();
-        double percent = 0;
-        double slope = 0;
-        double before = 0;
-        for (var change : changes.entrySet()) {
-            double time = change.getKey();
-            percent =
-                    Math.min(Math.nextDown(100.0), percent + Math.max(0, slope) * (time - before));
-            merged.add(new Point(percent, time));
-            if (change.getValue().step() > 0) {
-                percent = Math.min(Math.nextDown(100.0), percent + change.getValue().step());
-                merged.add(new Point(percent, time));
-            }
-            slope += change.getValue().slope();
-            before = time;
+        var values = new TreeSet<Double>();
+        parts.forEach(part -> part.points().forEach(it -> values.add(it.value())));
+        var merged = new PercentileCurve();
+        double min = parts.stream().mapToDouble(Percentiles::min).min().orElseThrow();
+        if (min > 0) {
+            merged.points.add(new Point(0, min));
         }
-        merged.set(merged.size() - 1, new Point(100, max));
-        return new Percentiles(merged, total);
-    }
-
-    private static void addChanges(
-            Percentiles part, double weight, TreeMap<Double, Change> changes) {
-        var from = new Point(0, part.min());
-        for (var to : part.points()) {
-            double rise = weight * (to.percent() - from.percent());
-            if (to.value() > from.value()) {
-                double slope = rise / (to.value() - from.value());
-                changes.merge(from.value(), new Change(0, slope), Change::plus);
-                changes.merge(to.value(), new Change(0, -slope), Change::plus);
-            } else {
-                changes.merge(to.value(), new Change(rise, 0), Change::plus);
-            }
-            from = to;
+        for (double value : values) {
+            double above =
+                    parts.stream().mapToDouble(it -> it.count() * Shares.above(it, value)).sum();
+            // Whole numbers of values, which hides the error of the bisection.
+            merged.points.add(
+                    new Point(
+                            100
+                                    * (1
+                                            - (value < values.last()
+                                                            ? Math.max(1, Math.rint(above))
+                                                            : 0)
+                                                    / total),
+                            value));
         }
+        return merged.toPercentiles(total);
     }
 }

@@ -15,12 +15,12 @@ final class PercentileOutput implements LatencyFormat {
 
     @Override
     public LatencySeries read(LatencyFile file) {
-        var text = file.input().text();
+        var text = file.report();
         if (WrkOutput.recognises(text)) {
-            return WrkOutput.read(file);
+            return WrkOutput.read(file, text);
         }
         var tables =
-                ToolCsv.find(text, PercentileOutput::isCsvHeader)
+                ToolCsv.find(file.beginning(), PercentileOutput::isCsvHeader)
                         .map(csv -> readCsv(file, csv))
                         .orElseGet(() -> readText(text));
         var byName = new LinkedHashMap<String, PercentileSpectrum>();
@@ -34,8 +34,7 @@ final class PercentileOutput implements LatencyFormat {
         var distribution =
                 PercentileCurve.merge(
                         chosen.stream().map(name -> byName.get(name).toPercentiles(unit)).toList());
-        return LatencySeries.ofRequests(
-                "HdrHistogram percentiles", distribution, distribution.count());
+        return LatencySeries.ofRequests("HdrHistogram percentiles", distribution);
     }
 
     private static boolean isCsvHeader(List<String> cells) {
@@ -82,7 +81,7 @@ final class PercentileOutput implements LatencyFormat {
     private static TimeUnit unitOf(LatencyFile file) {
         var stated =
                 PercentileSpectrum.HEADER
-                        .matcher(file.input().text())
+                        .matcher(file.beginning())
                         .results()
                         .findFirst()
                         .flatMap(header -> TimeUnit.in(header.group(1)));

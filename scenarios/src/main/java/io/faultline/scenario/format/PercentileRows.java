@@ -52,9 +52,8 @@ record PercentileRows(MeasuredTable table, int column) {
         var times = TimeColumn.of(file, table, table.valueColumn(file, List.of(column)));
         var rows = new ArrayList<Row>();
         var statistics = new ArrayList<Row>();
-        table.forEachRow(
-                file,
-                row ->
+        table.rows(file)
+                .forEach(row ->
                         (OTHER_STATISTIC.matcher(row.cell(column)).matches() ? statistics : rows)
                                 .add(row));
         var used = List.of(column, times.index());
@@ -63,7 +62,7 @@ record PercentileRows(MeasuredTable table, int column) {
         boolean areFractions = chosen.stream().allMatch(row -> bareNumber(row).orElse(0) <= 1);
         var points =
                 chosen.stream()
-                        .map(row -> new Point(percent(row, areFractions), times.wholeNanos(row)))
+                        .map(row -> new Point(percent(row, areFractions), times.nanos(row)))
                         .toList();
         int count = table.column(ColumnNames.COUNT);
         if (count >= 0) {
@@ -83,9 +82,7 @@ record PercentileRows(MeasuredTable table, int column) {
                         .orElse(0L);
         var mean = named(MEAN, statistics).map(times::nanosIfNumber).orElse(OptionalDouble.empty());
         return LatencySeries.ofRequests(
-                "CSV of percentiles",
-                PercentileList.toDistribution(file, points, values, mean),
-                values);
+                "CSV of percentiles", PercentileList.toDistribution(file, points, values, mean));
     }
 
     private Optional<Row> named(Pattern name, List<Row> statistics) {

@@ -2,10 +2,9 @@ package io.faultline.scenario.format;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,15 +18,28 @@ final class PingLoss {
             Pattern.compile(
                     "\\b(\\d{1,15}) packets transmitted, (\\d{1,15}) (?:packets )?received");
 
+    /// The same in any language: sent, received, and later the percentage that was lost.
+    private static final Pattern TRANSLATED_SUMMARY =
+            Pattern.compile(
+                    "^[^\\d=]*+(\\d{1,15})[^\\d=,，、]*+[,，、][^\\d=]*+(\\d{1,15})[^\\d=][^=%]*+%");
+
     /// Sent, received and lost, in any language.
     private static final Pattern WINDOWS_SUMMARY =
             Pattern.compile(
                     "= (\\d{1,15})[,，][^=\\d]+= (\\d{1,15})[,，][^=\\d]+= \\d+(?: \\(|,?\\s*$)");
 
     private static final Pattern START = Pattern.compile("PING6?[ (]|Pinging ");
+
+    /// In any language, it is the first of the three numbers of a reply.
     private static final Pattern SEQUENCE =
-            Pattern.compile("\\b(?:icmp_[sr]eq[= ]|seq=)(\\d{1,9})");
-    private static final Pattern LENGTH = Pattern.compile(", time (\\d{1,15})ms");
+            Pattern.compile(
+                    "(?:\\b(?:icmp_[sr]eq[= ]|seq=)|[:：] ?[^\\s=]+=(?=\\d+ \\S+=\\d+"
+                            + " \\S+=))(\\d{1,9})");
+
+    /// The last number of a summary, in milliseconds.
+    private static final Pattern LENGTH =
+            Pattern.compile("(?:, time |%[^,，、]*+[,，、]\\D*+)(\\d{1,15})");
+
     private static final Pattern TIMESTAMP = Pattern.compile("\\[(\\d{10}\\.\\d+)]");
     private static final Pattern NO_REPLY =
             Pattern.compile(
@@ -57,7 +69,7 @@ final class PingLoss {
         private double lastSecond;
 
         /// The sequence numbers of the replies, or else their positions among the lines.
-        private final NavigableSet<Long> answered = new TreeSet<>();
+        private final BitSet answered = new BitSet();
 
         /// Sequence numbers have 16 bits, and begin at 0 or 1.
         void addSequence(long number) {
@@ -83,10 +95,10 @@ final class PingLoss {
         List<Long> gaps(long lost, boolean isComplete) {
             var gaps = new ArrayList<Long>();
             long rest = lost;
-            for (long number : answered) {
-                var next = answered.higher(number);
-                if (next != null && next > number + 1) {
-                    gaps.add(next - number - 1);
+            for (int number : (Iterable<Integer>) answered.stream()::iterator) {
+                int next = answered.nextSetBit(number + 1);
+                if (next > number + 1) {
+                    gaps.add(next - number - 1L);
                     rest -= gaps.getLast();
                 }
             }
@@ -98,7 +110,9 @@ final class PingLoss {
                         answered.isEmpty()
                                 ? 0
                                 : Math.clamp(
-                                        answered.first() - (highest < 0 ? 1 : lowest), 0, rest);
+                                        answered.nextSetBit(0) - (highest < 0 ? 1 : lowest),
+                                        0,
+                                        rest);
                 gaps.add(leading);
                 gaps.add(rest - leading);
             }
@@ -120,7 +134,8 @@ final class PingLoss {
         Matcher found;
         if (isReply) {
             run.replies++;
-        } else if ((found = SUMMARY.matcher(line)).find()) {
+        } else if ((found = SUMMARY.matcher(line)).find()
+                || (found = TRANSLATED_SUMMARY.matcher(line)).find()) {
             var length = LENGTH.matcher(line);
             endRun(
                     number(found, 1),
@@ -138,7 +153,9 @@ final class PingLoss {
         }
         addPosition(line);
         if (isReply) {
-            run.answered.add(run.highest < 0 ? run.sent() : run.sequence);
+            run.answered.set(
+                    Math.clamp(
+                            run.highest < 0 ? run.sent() : run.sequence, 0, Integer.MAX_VALUE - 1));
         }
     }
 

@@ -5,53 +5,85 @@ import io.faultline.report.text.Quantity;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.OptionalDouble;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/// Reads one-way latencies, by halving the round-trip times of `ping`.
+/// Reads the round-trip times of `ping`, as text in any language or as JSON.
 final class PingOutput implements LatencyFormat {
 
-    /// A reply line of `ping` in any language: it has `ttl=`, or the English `time`. Duplicate
-    /// replies are excluded.
+    /// A reply has `ttl=`, the English `time`, or three named numbers. Its time is the number with
+    /// a unit. A duplicate has a remark such as `(DUP!)`.
     private static final Pattern REPLY =
             Pattern.compile(
-                    "(?im)^(?!.*DUP!)(?=.*\\b(?:ttl=|time[=<]))"
-                            + ".*?[=<]\\s*(\\d+(?:[.,]\\d+)?)\\s*ms\\b");
+                    "(?im)^(?!.*(?:DUP!|[!！][)）]))"
+                            + "(?=.*(?:\\bttl=|\\btime[=<]|[:：] ?\\S+=\\d+ \\S+=\\d+ \\S+=))"
+                            + ".*?[=<]\\h*(\\d+(?:[.,]\\d+)?)\\h*"
+                            + "(?:ms\\b|\\p{L}++(?:\\h+ttl=\\d+\\h*|[^=<\\n]*+)$)");
 
     @Override
     public boolean recognises(String beginning) {
-        return REPLY.matcher(beginning).find() || PingLoss.SUMMARY.matcher(beginning).find();
+        return isJson(beginning)
+                || REPLY.matcher(beginning).find()
+                || PingLoss.SUMMARY.matcher(beginning).find();
+    }
+
+    private static boolean isJson(String beginning) {
+        var names = JsonStream.namesIn(beginning);
+        return names.contains("ttl") && (names.contains("seq") || names.contains("icmp_seq"));
+    }
+
+    /// Passes each object of `ping -j` or `jc --ping` as the line that `ping` prints for it.
+    private static void readJson(JsonStream json, Consumer<String> lines) {
+        var fields = new HashMap<String, String>();
+        json.forEachElement(() -> readJson(json, lines));
+        json.forEachProperty(name -> {
+            fields.put(name.replaceAll("^(icmp|packets)_|_ms$", ""), json.text());
+            json.forEachElement(() -> readJson(json, lines));
+        });
+        var time = fields.getOrDefault("time", "");
+        if (fields.containsKey("transmitted")) {
+            lines.accept(
+                    "%s packets transmitted, %s received, time %sms"
+                            .formatted(fields.get("transmitted"), fields.get("received"), time));
+        } else if (fields.containsKey("seq") && !"true".equals(fields.get("duplicate"))) {
+            lines.accept(
+                    "icmp_seq=%s time=%s ms %s"
+                            .formatted(fields.get("seq"), time, fields.getOrDefault("error", "")));
+        }
     }
 
     @Override
     public LatencySeries read(LatencyFile file) {
-        var counts = new TreeMap<BigDecimal, Long>();
+        var counts = new Samples();
         var loss = new PingLoss();
-        file.input()
-                .text()
-                .lines()
-                .forEach(line -> {
+        Consumer<String> add =
+                line -> {
                     var reply = REPLY.matcher(line);
                     boolean isReply = reply.lookingAt();
                     if (isReply) {
-                        var millis = new BigDecimal(reply.group(1).replace(',', '.'));
-                        counts.merge(
-                                millis.movePointRight(6).divide(BigDecimal.TWO), 1L, Long::sum);
+                        counts.add(
+                                ToolNumbers.decimal(reply.group(1)) * TimeUnit.MS.nanosPerUnit());
                     }
                     loss.add(line, isReply);
-                });
+                };
+        if (isJson(file.beginning())) {
+            JsonStream.forEachDocument(file, json -> readJson(json, add));
+        } else {
+            file.forEachLine((line, _) -> add.accept(line));
+        }
         loss.finish();
         if (counts.isEmpty()) {
             throw new IllegalArgumentException(
                     "has no reply with a time; ping a host that answers, without -q or -f");
         }
-        var series =
-                LatencySeries.ofSamples("ping", LatencySeries.Subject.MESSAGE, counts, loss.span());
+        var series = counts.toSeries("ping", LatencySeries.Subject.MESSAGE, loss.span());
         file.note(
-                "ping measures round trips, so each time is halved (%s)"
-                        .formatted(Quantity.count(series.count(), "time")));
+                "ping measures round trips, so a scenario draws one-way delays that add up to"
+                        + " them");
         var outages = loss.outages();
         var lengths = outages.stream().map(PingGaps.Gap::length).sorted().toList();
         noteOutages(file, loss, lengths);
@@ -62,6 +94,8 @@ final class PingOutput implements LatencyFormat {
                 series.distribution(),
                 series.count(),
                 outages.isEmpty() ? series.span() : Optional.of(loss.assumedSpan()),
+                OptionalDouble.empty(),
+                0,
                 loss.share(outages),
                 lengths);
     }

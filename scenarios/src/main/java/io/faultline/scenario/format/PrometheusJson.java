@@ -4,13 +4,17 @@ import io.faultline.scenario.format.PrometheusSeries.Reading;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Reads the buckets of a histogram from a response of `/api/v1/query` or `/api/v1/query_range`.
 final class PrometheusJson implements LatencyFormat {
 
     private static final String REMEDY =
-            "query the buckets, as in sum by (le) (increase(NAME_bucket[1h]))";
+            "query the buckets over a range, as in sum by (le) (NAME_bucket)";
 
     @Override
     public boolean recognises(String beginning) {
@@ -41,6 +45,11 @@ final class PrometheusJson implements LatencyFormat {
         private final PrometheusMetrics metrics = new PrometheusMetrics();
         private int withoutBound;
 
+        /// The values of one result by their labels and times. Prometheus 3 writes `le="1"` as
+        /// `le="1.0"`, so a range may have both.
+        private final Map<Map<String, String>, SortedMap<Double, Double>> result =
+                new LinkedHashMap<>();
+
         Response(LatencyFile file) {
             this.file = file;
         }
@@ -50,7 +59,7 @@ final class PrometheusJson implements LatencyFormat {
             json.forEachProperty(name -> {
                 switch (name) {
                     case "data", "response" -> readEnvelope(json);
-                    case "result" -> json.forEachElement(() -> readSeries(json));
+                    case "result" -> readResult(json);
                     case "warnings" ->
                             json.forEachElement(
                                     () -> file.note("Prometheus warned: " + json.text()));
@@ -66,6 +75,21 @@ final class PrometheusJson implements LatencyFormat {
                         "it is an error response of Prometheus (%s); correct the query and export it again"
                                 .formatted(error));
             }
+        }
+
+        private void readResult(JsonStream json) {
+            json.forEachElement(() -> readSeries(json));
+            result.forEach((key, values) -> {
+                var labels = new HashMap<>(key);
+                var name = labels.remove("__name__");
+                metrics.add(
+                        name == null ? "" : name,
+                        labels,
+                        values.entrySet().stream()
+                                .map(it -> new Reading(it.getKey(), it.getValue()))
+                                .toList());
+            });
+            result.clear();
         }
 
         private void readSeries(JsonStream json) {
@@ -88,8 +112,14 @@ final class PrometheusJson implements LatencyFormat {
                 withoutBound++;
                 return;
             }
-            var name = labels.remove("__name__");
-            metrics.add(name == null ? "" : name, labels, readings);
+            PrometheusLine.number(labels.get("le"))
+                    .ifPresent(it -> labels.put("le", Double.toString(it)));
+            var values = result.computeIfAbsent(labels, _ -> new TreeMap<>());
+            // Both spellings of a raw series repeat one counter, but those of a query are its
+            // parts.
+            boolean isRaw = labels.containsKey("__name__");
+            readings.forEach(
+                    it -> values.merge(it.seconds(), it.value(), isRaw ? Math::max : Double::sum));
         }
 
         private static Reading reading(JsonStream json) {

@@ -3,14 +3,16 @@ package io.faultline.scenario.format;
 import io.faultline.scenario.format.PrometheusLine.Sample;
 import io.faultline.scenario.format.PrometheusSeries.Reading;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /// Groups Prometheus samples into histograms and summaries, and reads those that the scenario
@@ -27,7 +29,7 @@ final class PrometheusMetrics {
         return copies.isEmpty();
     }
 
-    /// Adds a bucket, a quantile, a `_count` or a `_sum`, and ignores any other sample.
+    /// Adds a bucket, a quantile, a `_count`, a `_sum` or a `_max`, and ignores any other sample.
     void add(Sample sample) {
         var labels = sample.labels();
         if (labels.containsKey("le") || labels.containsKey("quantile")) {
@@ -36,6 +38,8 @@ final class PrometheusMetrics {
             ownersOf(sample).forEach(it -> it.setCount(sample.value()));
         } else if (sample.name().endsWith("_sum")) {
             ownersOf(sample).forEach(it -> it.setSum(sample.value()));
+        } else if (sample.name().endsWith("_max")) {
+            ownersOf(sample).forEach(it -> it.setMax(sample.value()));
         }
     }
 
@@ -98,15 +102,30 @@ final class PrometheusMetrics {
                         .toList();
         boolean areCounts = chosen.stream().allMatch(PrometheusSeries::hasCounters);
         var span = chosen.stream().flatMap(it -> it.span().stream()).max(Duration::compareTo);
-        var distribution = Buckets.merge(buckets).toPercentiles(file, areCounts);
-        if (span.isPresent()) {
+        double max =
+                chosen.stream().mapToDouble(it -> it.max(units.get(it.name()))).max().orElse(0);
+        var distribution = Buckets.merge(buckets).endingAt(max).toPercentiles(file, areCounts);
+        var rate =
+                DoubleStream.of(chosen.stream().mapToDouble(PrometheusSeries::perSecond).sum())
+                        .filter(it -> it > 0)
+                        .findFirst();
+        if (areCounts && span.isPresent()) {
+            file.note("the buckets are counters, so their increase over the range is read");
+        } else if (rate.isPresent()) {
             file.note(
-                    areCounts
-                            ? "the buckets are counters, so their increase over the range is read"
-                            : "the buckets are read as rates, and added over the range");
+                    "the buckets are read as rates, of %s per second in all; if they are from increase(), export the counters or their rate()"
+                            .formatted(
+                                    Numbers.plain(
+                                            new BigDecimal(rate.getAsDouble(), new MathContext(3))
+                                                    .doubleValue())));
         }
         return new LatencySeries(
-                "Prometheus histogram", name.subject(), distribution, distribution.count(), span);
+                        "Prometheus histogram",
+                        name.subject(),
+                        distribution,
+                        distribution.count(),
+                        span)
+                .withRate(rate);
     }
 
     private static LatencySeries summary(LatencyFile file, PrometheusSeries series) {
@@ -119,12 +138,12 @@ final class PrometheusMetrics {
         }
         var distribution =
                 PercentileList.toDistribution(
-                        file, quantiles, series.count(), series.meanNanos(unit));
+                        file, quantiles, series.windowCount(), series.meanNanos(unit));
         return new LatencySeries(
                 "Prometheus summary",
                 series.name().subject(),
                 distribution,
-                series.count(),
+                distribution.count(),
                 Optional.empty());
     }
 
@@ -158,16 +177,10 @@ final class PrometheusMetrics {
                                                         ? !name.isOtherQuantity()
                                                         : name.unit().isPresent()))
                         .toList();
-        var words = file.option("series").orElse("").replace('*', ' ').strip().split("\\s+");
-        var wanted =
-                all.keySet().stream()
-                        .filter(title -> Arrays.stream(words).allMatch(title::contains))
-                        .toList();
+        var wanted = all.keySet().stream().filter(file::matchesSeries).toList();
         if (wanted.isEmpty()) {
             return usable.isEmpty() ? List.copyOf(all.keySet()) : usable;
         }
-        return usable.stream().anyMatch(title -> Arrays.stream(words).allMatch(title::contains))
-                ? usable
-                : wanted;
+        return usable.stream().anyMatch(file::matchesSeries) ? usable : wanted;
     }
 }

@@ -44,6 +44,11 @@ record PrometheusName(String text) {
                                 .formatted(text)));
     }
 
+    /// Whether it is an exporter's own metric, and not the result of a query or a recording rule.
+    boolean isRaw() {
+        return !text.isEmpty() && !text.contains(":");
+    }
+
     Subject subject() {
         if (has("fsync", "fdatasync")
                 || has("flush", "sync")

@@ -14,6 +14,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The samples of one Prometheus histogram or summary, at one time or over a range.
@@ -21,6 +22,12 @@ final class PrometheusSeries {
 
     /// Buckets are not scraped atomically, so a count may be this much below the one before.
     private static final double TOLERATED_FALL = 0.01;
+
+    /// Sums of equal fractions may differ by this much.
+    private static final double ROUNDING_ERROR = 1e-6;
+
+    /// The Go runtime computes its quantiles from this many of the latest pauses.
+    private static final int GO_PAUSE_WINDOW = 256;
 
     /// @param seconds the timestamp; NaN if there is none
     record Reading(double seconds, double value) {}
@@ -33,6 +40,7 @@ final class PrometheusSeries {
 
     private double count = Double.NaN;
     private double sum = Double.NaN;
+    private double max;
 
     PrometheusSeries(String metric, boolean isSummary) {
         name = new PrometheusName(metric);
@@ -71,14 +79,23 @@ final class PrometheusSeries {
         this.sum = sum;
     }
 
+    /// Sets the value of Micrometer's `_max`, which is 0 after a quiet period.
+    void setMax(double max) {
+        this.max = max;
+    }
+
     OptionalDouble meanNanos(TimeUnit unit) {
         return count > 0 && sum > 0 && Double.isFinite(sum)
                 ? OptionalDouble.of(nanos(sum / count, unit))
                 : OptionalDouble.empty();
     }
 
-    long count() {
-        return Math.max(0, Math.round(count));
+    /// The number of values behind a summary's quantiles; 0 if it is unknown. They cover a recent
+    /// window, whereas `_count` covers the life of the process.
+    long windowCount() {
+        return name.text().equals("go_gc_duration_seconds")
+                ? Math.clamp(Math.round(count), 0, GO_PAUSE_WINDOW)
+                : 0;
     }
 
     boolean isEmpty() {
@@ -90,11 +107,51 @@ final class PrometheusSeries {
         if (!all().allMatch(it -> it.value() == Math.rint(it.value()))) {
             return false;
         }
-        if (!name.text().isEmpty() && !name.text().contains(":")) {
+        if (name.isRaw()) {
             return true;
         }
-        var last = readings.lastEntry().getValue();
-        return resets().isEmpty() && last.getLast().value() > last.getFirst().value();
+        // A sum of counters falls only at a restart, but a rate as often as it rises.
+        var all = readings.lastEntry().getValue();
+        long rises =
+                IntStream.range(1, all.size())
+                        .filter(i -> all.get(i).value() > all.get(i - 1).value())
+                        .count();
+        return rises > 0 && rises >= 2L * resets().size();
+    }
+
+    /// How often the events occur; NaN if the values do not say.
+    double perSecond() {
+        var all = readings.lastEntry().getValue();
+        if (!hasCounters()) {
+            return areRates()
+                    ? all.stream()
+                            .mapToDouble(Reading::value)
+                            .filter(Double::isFinite)
+                            .average()
+                            .orElse(0)
+                    : Double.NaN;
+        }
+        var resets = resets();
+        double seconds =
+                IntStream.range(1, all.size())
+                        .filter(i -> name.isRaw() || !resets.contains(all.get(i).seconds()))
+                        .mapToDouble(i -> all.get(i).seconds() - all.get(i - 1).seconds())
+                        .sum();
+        return increase(all, resets) / seconds;
+    }
+
+    /// A reply does not name its function. A range is taken for `rate`. A single reading may be of
+    /// `increase`, unless a bucket has less than one event.
+    private boolean areRates() {
+        if (name.isRaw() || name.text().contains("increase")) {
+            return false;
+        }
+        var values = all().mapToDouble(Reading::value).toArray();
+        return span().isPresent()
+                || name.text().contains("rate")
+                || IntStream.range(0, values.length)
+                        .mapToDouble(i -> values[i] - (i == 0 ? 0 : values[i - 1]))
+                        .anyMatch(it -> it > ROUNDING_ERROR && it < 1 - ROUNDING_ERROR);
     }
 
     /// The time from the first reading to the last; empty for a single one.
@@ -108,13 +165,19 @@ final class PrometheusSeries {
 
     /// The latest quantiles of a summary.
     List<Point> quantiles(TimeUnit unit) {
-        return readings.entrySet().stream()
-                .filter(it -> !Double.isNaN(it.getValue().getLast().value()))
-                .map(it ->
+        var points = new ArrayList<Point>();
+        readings.forEach((share, values) -> {
+            if (!Double.isNaN(values.getLast().value())) {
+                points.add(
                         new Point(
-                                PercentileList.percentOf(it.getKey()),
-                                nanos(it.getValue().getLast().value(), unit)))
-                .toList();
+                                PercentileList.percentOf(share),
+                                nanos(values.getLast().value(), unit)));
+            }
+        });
+        if (max > 0 && !points.isEmpty() && points.getLast().percent() < 100) {
+            points.add(new Point(100, Math.max(nanos(max, unit), points.getLast().value())));
+        }
+        return points;
     }
 
     /// The buckets of a histogram: over a range, the increase of counters or the sum of rates.
@@ -142,6 +205,11 @@ final class PrometheusSeries {
         return new Buckets(cumulative);
     }
 
+    /// In nanoseconds; 0 if it is unknown.
+    double max(TimeUnit unit) {
+        return nanos(max, unit);
+    }
+
     private static void requireCumulative(Map.Entry<Double, Double> bucket, double before) {
         if (bucket.getValue() < before * (1 - TOLERATED_FALL)) {
             throw new IllegalArgumentException(
@@ -153,7 +221,7 @@ final class PrometheusSeries {
         }
     }
 
-    /// The times at which the process had restarted: if one bucket falls, all begin at 0.
+    /// The times at which a process had restarted, because a bucket falls.
     private Set<Double> resets() {
         var times = new HashSet<Double>();
         for (var values : readings.values()) {
@@ -166,13 +234,16 @@ final class PrometheusSeries {
         return times;
     }
 
-    private static double increase(List<Reading> values, Set<Double> resets) {
+    /// After a restart, a counter begins at 0. A sum does not, so that step is left out.
+    private double increase(List<Reading> values, Set<Double> resets) {
         double sum = 0;
         for (int i = 1; i < values.size(); i++) {
             var reading = values.get(i);
-            sum +=
-                    reading.value()
-                            - (resets.contains(reading.seconds()) ? 0 : values.get(i - 1).value());
+            if (!resets.contains(reading.seconds())) {
+                sum += reading.value() - values.get(i - 1).value();
+            } else if (name.isRaw()) {
+                sum += reading.value();
+            }
         }
         return sum;
     }

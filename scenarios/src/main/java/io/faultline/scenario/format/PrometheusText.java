@@ -31,21 +31,19 @@ final class PrometheusText implements LatencyFormat {
     @Override
     public LatencySeries read(LatencyFile file) {
         var metrics = new PrometheusMetrics();
-        var lines = file.input().text().lines().iterator();
-        for (int number = 1; lines.hasNext(); number++) {
-            var line = lines.next();
+        file.forEachLine((line, number) -> {
             try {
                 var sample = PrometheusLine.parse(line);
                 if (sample.isPresent()) {
                     metrics.add(sample.get());
                 } else if (!line.startsWith("#") && BOUND_LABEL.matcher(line).find()) {
-                    requireSkippable(line, !lines.hasNext());
+                    requireSkippable(line, number == file.input().lastLine());
                     file.note("skipped line %s: not a complete sample".formatted(number));
                 }
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("line " + number + ": " + e.getMessage(), e);
             }
-        }
+        });
         if (metrics.isEmpty()) {
             throw new IllegalArgumentException(
                     "it has Prometheus metrics, but no histogram or summary; include the lines with"

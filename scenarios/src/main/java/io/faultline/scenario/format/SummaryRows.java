@@ -21,8 +21,8 @@ final class SummaryRows {
                         + " percentile|[\\d.]+th|summe|gesamt|mittelwert|anzahl|somme|moyenne|suma|promedio)\\.?("
                         + " of .*| (latency|time|duration|requests|count))?( \\(.*\\))?:?");
 
-    /// Text that is neither a number, a time nor a date.
-    private static final Pattern NAME = Pattern.compile("\\p{L}");
+    /// No spreadsheet has more summaries, so further rows are samples.
+    private static final int MAX_HELD_ROWS = 10_000;
 
     private record Labelled(Row row, int column) {
         String label() {
@@ -36,7 +36,7 @@ final class SummaryRows {
     private long lastSample;
 
     static boolean isLabel(String cell) {
-        return LABEL.matcher(cell).matches();
+        return !ToolNumbers.isPlain(cell) && LABEL.matcher(cell).matches();
     }
 
     static String skipped(Row row, String label) {
@@ -45,14 +45,16 @@ final class SummaryRows {
 
     /// Returns whether the row may be a summary, and is kept for [#samplesAmongHeld].
     boolean hold(Row row) {
-        for (int i = 0; i < row.cells().size(); i++) {
+        for (int i = 0; i < row.cells().size() && labelled.size() < MAX_HELD_ROWS; i++) {
             if (isLabel(row.cell(i))) {
                 return labelled.add(new Labelled(row, i));
             }
         }
         for (int i = 0; i < row.cells().size(); i++) {
             if (!row.cell(i).isEmpty()) {
-                (NAME.matcher(row.cell(i)).lookingAt() ? columnsWithNames : columnsWithNumbers)
+                (Character.isLetter(row.cell(i).codePointAt(0))
+                                ? columnsWithNames
+                                : columnsWithNumbers)
                         .set(i);
             }
         }

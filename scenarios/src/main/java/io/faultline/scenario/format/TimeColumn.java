@@ -2,7 +2,6 @@ package io.faultline.scenario.format;
 
 import io.faultline.scenario.format.MeasuredTable.Row;
 
-import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Pattern;
@@ -30,16 +29,22 @@ record TimeColumn(int index, DecimalSeparator decimals, Optional<TimeUnit> unit,
         return Tables.isMissing(row.cell(index));
     }
 
-    BigDecimal nanos(Row row) {
+    double nanos(Row row) {
         var text = row.cell(index);
         var rowUnit = unitColumn < 0 ? unit : TimeUnit.named(row.cell(unitColumn)).or(() -> unit);
+        if (rowUnit.isPresent() && decimals.readsAsWritten(text)) {
+            return Math.rint(Double.parseDouble(text) * rowUnit.get().nanosPerUnit());
+        }
         if (rowUnit.isEmpty() && DecimalSeparator.NUMBER_PATTERN.matcher(text).matches()) {
             throw row.error(
                     "'%s' has no unit; name the column latency_ms, or write empirical(FILE,ms)"
                             .formatted(text));
         }
         try {
-            return new TimeParser(decimals, rowUnit.orElse(TimeUnit.S)).parseDuration(text);
+            return Math.rint(
+                    new TimeParser(decimals, rowUnit.orElse(TimeUnit.S))
+                            .parseDuration(text)
+                            .doubleValue());
         } catch (IllegalArgumentException e) {
             throw row.error(e.getMessage());
         }
@@ -47,11 +52,7 @@ record TimeColumn(int index, DecimalSeparator decimals, Optional<TimeUnit> unit,
 
     OptionalDouble nanosIfNumber(Row row) {
         return TimeParser.extractNumber(row.cell(index)).isPresent()
-                ? OptionalDouble.of(wholeNanos(row))
+                ? OptionalDouble.of(nanos(row))
                 : OptionalDouble.empty();
-    }
-
-    double wholeNanos(Row row) {
-        return Math.rint(nanos(row).doubleValue());
     }
 }

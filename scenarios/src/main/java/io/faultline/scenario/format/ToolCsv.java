@@ -16,17 +16,14 @@ record ToolCsv(
         List<String> header,
         boolean hasHeader) {
 
-    /// The number of leading characters in which the header and the number format are searched.
-    private static final int SEARCHED_CHARS = 20_000;
-
     /// @return empty if no row near the beginning is such a header
-    static Optional<ToolCsv> find(String text, Predicate<List<String>> isHeader) {
-        return find(text, isHeader, Csv.HEADER_SEARCH_ROWS);
+    static Optional<ToolCsv> find(String beginning, Predicate<List<String>> isHeader) {
+        return find(beginning, isHeader, Csv.HEADER_SEARCH_ROWS);
     }
 
     /// @param searchedRows the number of leading rows that may be the header
-    static Optional<ToolCsv> find(String text, Predicate<List<String>> isHeader, int searchedRows) {
-        var beginning = text.substring(0, Math.min(SEARCHED_CHARS, text.length()));
+    static Optional<ToolCsv> find(
+            String beginning, Predicate<List<String>> isHeader, int searchedRows) {
         for (char separator : Csv.CANDIDATE_SEPARATORS) {
             var top = Csv.leadingRows(beginning, separator).stream().map(it -> it.cells()).toList();
             var header = top.stream().limit(searchedRows).filter(isHeader).findFirst();
@@ -59,14 +56,18 @@ record ToolCsv(
 
     /// Passes on the rows below each header. A last line that is cut off is skipped with a note.
     void forEachRow(LatencyFile file, Consumer<Row> action) {
-        var text = file.input().text();
+
         var reading = new Reading(action);
-        Csv.forEachRow(text, separator, row -> reading.add(row.line(), row.cells()));
+        Csv.forEachRow(
+                file.input().open(),
+                separator,
+                Long.MAX_VALUE,
+                row -> reading.add(row.line(), row.cells()));
         var last = reading.pending;
         if (last == null) {
             return;
         }
-        if (!text.endsWith("\n") && last.cells.size() < reading.names.size()) {
+        if (!file.input().endsWithNewline() && last.cells.size() < reading.names.size()) {
             file.note("skipped line %s, which is cut off".formatted(last.line));
             return;
         }

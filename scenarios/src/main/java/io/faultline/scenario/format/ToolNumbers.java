@@ -18,11 +18,19 @@ final class ToolNumbers {
         return !text.isEmpty() && text.length() <= MAX_DIGITS;
     }
 
+    /// Whether a text is a short number of digits and at most one point, which needs no parser.
+    static boolean isPlain(String text) {
+        int point = text.indexOf('.');
+        return point < 0
+                ? isWhole(text)
+                : isWhole(text.substring(0, point)) && isWhole(text.substring(point + 1));
+    }
+
     /// @param name what the tool calls the number
     /// @throws IllegalArgumentException unless the text is a number that is not negative
     static double parse(String text, DecimalSeparator decimals, long line, String name) {
-        if (isWhole(text)) {
-            return Long.parseLong(text);
+        if (decimals.readsAsWritten(text)) {
+            return Double.parseDouble(text);
         }
         try {
             var number = decimals.parseNumber(text);

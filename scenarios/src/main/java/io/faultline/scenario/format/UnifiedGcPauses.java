@@ -1,8 +1,8 @@
 package io.faultline.scenario.format;
 
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -20,10 +20,22 @@ final class UnifiedGcPauses {
 
     private record Pause(Name name, String text, long nanos) {}
 
-    private final List<Pause> pauses = new ArrayList<>();
+    /// A pause has fewer parts than these.
+    private static final int MAX_RECENT = 1000;
+
+    private final Samples samples;
+
+    /// The latest pauses, which may yet turn out to be parts of another.
+    private final Deque<Pause> pauses = new ArrayDeque<>();
+
+    private long counted;
 
     /// For each pause that has begun, how many had ended before.
-    private final Map<Name, Integer> begun = new HashMap<>();
+    private final Map<Name, Long> begun = new HashMap<>();
+
+    UnifiedGcPauses(Samples samples) {
+        this.samples = samples;
+    }
 
     void add(String line) {
         var found = PAUSE.matcher(line);
@@ -33,7 +45,7 @@ final class UnifiedGcPauses {
         var name = new Name(Long.parseLong(found.group(1)), found.group(2));
         var length = LENGTH.matcher(line);
         if (!length.find(found.end())) {
-            begun.put(name, pauses.size());
+            begun.put(name, counted + pauses.size());
             return;
         }
         var pause =
@@ -43,14 +55,18 @@ final class UnifiedGcPauses {
                         Math.round(ToolNumbers.decimal(length.group(1)) * 1e6));
         var before = begun.remove(name);
         if (before != null) {
-            removeContained(pause, before);
+            removeContained(pause, Math.max(0, before - counted));
         } else if (!pauses.isEmpty() && replaces(pause, pauses.getLast())) {
             pauses.removeLast();
         }
         pauses.add(pause);
+        if (pauses.size() > MAX_RECENT) {
+            samples.add(pauses.removeFirst().nanos());
+            counted++;
+        }
     }
 
-    private void removeContained(Pause pause, int before) {
+    private void removeContained(Pause pause, long before) {
         long left = pause.nanos();
         while (pauses.size() > before && pauses.getLast().nanos() <= left) {
             left -= pauses.removeLast().nanos();
@@ -66,7 +82,8 @@ final class UnifiedGcPauses {
                         && pause.nanos() >= last.nanos();
     }
 
-    List<Long> nanos() {
-        return pauses.stream().map(Pause::nanos).toList();
+    /// To be called after the last line.
+    void finish() {
+        pauses.forEach(it -> samples.add(it.nanos()));
     }
 }

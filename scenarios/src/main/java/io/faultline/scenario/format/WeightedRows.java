@@ -3,8 +3,6 @@ package io.faultline.scenario.format;
 import io.faultline.scenario.format.MeasuredTable.Row;
 
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -16,11 +14,6 @@ import java.util.stream.IntStream;
 ///
 /// @param count the column of the counts or weights
 record WeightedRows(MeasuredTable table, int count) {
-
-    /// Weights that are not counts are scaled to this total.
-    private static final BigDecimal PARTS = BigDecimal.valueOf(1_000_000_000);
-
-    private static final BigDecimal MAX_COUNT = BigDecimal.TEN.pow(15);
 
     static Optional<WeightedRows> of(MeasuredTable table) {
         return Optional.of(new WeightedRows(table, table.column(ColumnNames.COUNT)))
@@ -51,11 +44,19 @@ record WeightedRows(MeasuredTable table, int count) {
                             .formatted(name));
         }
         var isChosen = MetricRows.in(table).choose(file);
-        var weights = new TreeMap<BigDecimal, BigDecimal>();
+        var samples = new Samples();
+        boolean isCumulative = BucketRows.isCumulative(table.names().get(count));
+        var cumulative = new TreeMap<Double, BigDecimal>();
         var summaries = new SummaryRows();
         var empty = new EmptyRows();
         Consumer<Row> add =
-                row -> weights.merge(times.nanos(row), table.weight(row, count), BigDecimal::add);
+                isCumulative
+                        ? row ->
+                                cumulative.merge(
+                                        times.nanos(row), table.weight(row, count), BigDecimal::add)
+                        : row ->
+                                samples.add(
+                                        times.nanos(row), table.weight(row, count).doubleValue());
         table.forEachRow(
                 file,
                 row -> {
@@ -70,21 +71,18 @@ record WeightedRows(MeasuredTable table, int count) {
                 });
         summaries.samplesAmongHeld(file::note).forEach(add);
         empty.report(file::note);
-        if (BucketRows.isCumulative(table.names().get(count))) {
-            subtractPredecessors(weights);
-        }
-        weights.values().removeIf(weight -> weight.signum() == 0);
-        if (weights.isEmpty()) {
+        addIncreases(cumulative, samples);
+        if (samples.isEmpty()) {
             throw new IllegalArgumentException(
                     "all counts are 0; export a period in which something was measured");
         }
         file.note(
                 "each value of '%s' is weighted by '%s'".formatted(name, table.names().get(count)));
         ColumnNames.noteIgnored(table.names(), List.of(count, times.index()), file::note);
-        return toSeries(weights);
+        return samples.toRequests(file, samples.areCounts() ? "CSV of counts" : "CSV of weights");
     }
 
-    private void subtractPredecessors(SortedMap<BigDecimal, BigDecimal> weights) {
+    private void addIncreases(SortedMap<Double, BigDecimal> weights, Samples samples) {
         var before = BigDecimal.ZERO;
         for (var entry : weights.entrySet()) {
             var cumulative = entry.getValue();
@@ -93,35 +91,8 @@ record WeightedRows(MeasuredTable table, int count) {
                         "the column '%s' falls from %s to %s; if it is not cumulative, name it 'frequency'"
                                 .formatted(table.names().get(count), before, cumulative));
             }
-            entry.setValue(cumulative.subtract(before));
+            samples.add(entry.getKey(), cumulative.subtract(before).doubleValue());
             before = cumulative;
         }
-    }
-
-    private static LatencySeries toSeries(SortedMap<BigDecimal, BigDecimal> weights) {
-        var total = weights.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
-        boolean areCounts =
-                total.compareTo(MAX_COUNT) <= 0
-                        && weights.values().stream()
-                                .allMatch(it -> it.stripTrailingZeros().scale() <= 0);
-        var factor = areCounts ? BigDecimal.ONE : PARTS.divide(total, MathContext.DECIMAL64);
-        var counts = new TreeMap<BigDecimal, Long>();
-        weights.forEach((nanos, weight) ->
-                counts.put(
-                        nanos,
-                        Math.max(
-                                1,
-                                weight.multiply(factor)
-                                        .setScale(0, RoundingMode.HALF_UP)
-                                        .longValue())));
-        var series = LatencySeries.ofRequests("CSV of counts", counts, Optional.empty());
-        return areCounts
-                ? series
-                : new LatencySeries(
-                        "CSV of weights",
-                        series.subject(),
-                        series.distribution(),
-                        0,
-                        series.span());
     }
 }

@@ -27,8 +27,8 @@ final class WrkOutput {
         return SIGNATURE.matcher(text).find();
     }
 
-    static LatencySeries read(LatencyFile file) {
-        var choices = tablesByName(runsIn(file.input().text()));
+    static LatencySeries read(LatencyFile file, String text) {
+        var choices = tablesByName(runsIn(text));
         if (choices.isEmpty()) {
             throw new IllegalArgumentException("has no percentiles; run wrk with --latency");
         }
@@ -36,11 +36,15 @@ final class WrkOutput {
                 choose(file, List.copyOf(choices.keySet())).stream().map(choices::get).toList();
         var parts = new ArrayList<Percentiles>();
         var span = Duration.ZERO;
+        long unanswered = 0;
+        long answered = 0;
         for (var choice : chosen) {
             var part = choice.run().percentilesOf(file, choice.table());
             parts.add(part);
             span = span.plus(choice.run().timeFor(part.count()));
             choice.run().noteErrors(file);
+            unanswered += choice.run().unanswered();
+            answered += choice.run().requests();
         }
         var distribution = PercentileCurve.merge(parts);
         if (distribution.points().getFirst().percent() > 0) {
@@ -48,12 +52,11 @@ final class WrkOutput {
                     "has no percentile below the median, so the faster half is spread evenly from"
                             + " 0");
         }
-        return new LatencySeries(
-                chosen.getFirst().table().isOfWrk2() ? "wrk2 output" : "wrk output",
-                LatencySeries.Subject.REQUEST,
-                distribution,
-                distribution.count(),
-                Optional.of(span).filter(Duration::isPositive));
+        return LatencySeries.ofRequests(
+                        chosen.getFirst().table().isOfWrk2() ? "wrk2 output" : "wrk output",
+                        distribution,
+                        Optional.of(span))
+                .withFailed(unanswered, answered);
     }
 
     private static List<WrkRun> runsIn(String text) {

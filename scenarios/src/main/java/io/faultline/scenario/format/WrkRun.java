@@ -5,6 +5,7 @@ import io.faultline.report.text.Quantity;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
@@ -115,6 +116,18 @@ final class WrkRun {
                 ? Duration.ZERO
                 : Duration.ofMillis(
                         Math.round(lengthNanos / 1e6 * Math.min(count, requests) / requests));
+    }
+
+    long requests() {
+        return requests;
+    }
+
+    /// The sum of the socket errors.
+    long unanswered() {
+        return Arrays.stream(socketErrors.split("\\D+"))
+                .filter(ToolNumbers::isWhole)
+                .mapToLong(Long::parseLong)
+                .sum();
     }
 
     void noteErrors(LatencyFile file) {

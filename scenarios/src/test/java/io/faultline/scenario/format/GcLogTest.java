@@ -36,6 +36,20 @@ class GcLogTest extends ToolOutputFixture {
             """;
 
     @Test
+    void allocationStallsThatOverlapAreOnePause() {
+        var series =
+                read(
+                        """
+                        [1.000s][info][gc] GC(4) Minor Collection (Allocation Stall)
+                        [1.100s][info][gc] Allocation Stall (worker) 100.000ms
+                        [1.120s][info][gc] Allocation Stall (timer) 50.000ms
+                        [2.000s][info][gc] Allocation Stall (worker) 3.000ms
+                        """);
+
+        assertThat(millisOf(series)).containsExactly(3.0, 120.0);
+    }
+
+    @Test
     void onlyPausesAreReadAndEachOnce() {
         var series = read(G1);
 

@@ -48,7 +48,7 @@ class K6OutputTest {
             assertThat(read.series().span()).contains(Duration.ofSeconds(9));
             assertThat(read.noted()).contains("only http_req_duration is read; left out");
         }
-        assertThat(read(CSV).noted()).contains("1 failed request");
+        assertThat(read(CSV).noted()).contains("1 of 2 requests failed");
     }
 
     @Test

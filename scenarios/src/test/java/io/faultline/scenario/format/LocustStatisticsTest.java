@@ -83,7 +83,7 @@ class LocustStatisticsTest extends ToolOutputFixture {
 
         assertThat(series.summary())
                 .startsWith("Locust statistics, 69 values, median 3ms")
-                .endsWith("maximum 9ms");
+                .contains("maximum 9ms");
         assertThat(errorOf("Method,Name,# requests,Max response time\nGET,/,31,6\n"))
                 .contains("*_distribution.csv");
     }

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /// Latencies that were measured elsewhere, in the files in which they are.
@@ -135,6 +136,16 @@ class MeasuredLatencyTest {
     }
 
     @Test
+    void inlinePercentilesSayWhichMeanTheyImply() throws IOException {
+        parseLatency("empirical(p50=20ms,p99=300ms)");
+
+        assertThat(parserRemarks)
+                .singleElement()
+                .asString()
+                .contains("is assumed, and implies a mean of 37.49ms");
+    }
+
+    @Test
     void aLargeLatencyInNanosecondsIsNotMistakenForATimestamp() throws IOException {
         write("rtt.csv", "latency_ns\n1500000000\n");
         assertThat(parseLatency("empirical(rtt.csv)")).isEqualTo(new Empirical(List.of(1.5e9)));
@@ -187,7 +198,7 @@ class MeasuredLatencyTest {
                 "Antwort von 1.1.1.1: Bytes=32 Zeit=%2$sms TTL=57",
                 "64 bytes from 1.1.1.1: seq=%d ttl=57 time=%s ms"
             })
-    void pingRoundTripTimesAreHalved(String line) throws IOException {
+    void twoOneWayDelaysOfPingAddUpToARoundTrip(String line) throws IOException {
         var text = new StringBuilder("PING 1.1.1.1 (1.1.1.1) 56(84) bytes of data.\n");
         for (int i = 0; i < 3; i++) {
             text.append(line.formatted(i, List.of("20", "22", "31").get(i))).append('\n');
@@ -196,11 +207,11 @@ class MeasuredLatencyTest {
         text.append("rtt min/avg/max/mdev = 20.0/24.3/31.0/4.7 ms\n");
         write("ping.txt", text.toString());
         assertThat(parseLatency("empirical(ping.txt)"))
-                .isEqualTo(new Empirical(List.of(10e6, 11e6, 15.5e6)));
+                .isEqualTo(Histogram.of(new TreeMap<>(Map.of(10e6, 4L, 12e6, 1L, 21e6, 1L))));
         assertThat(parserRemarks)
                 .satisfiesExactly(
-                        it -> assertThat(it).endsWith("so each time is halved (3 times)"),
-                        it -> assertThat(it).contains("ping, 3 values, median 11ms"));
+                        it -> assertThat(it).endsWith("one-way delays that add up to them"),
+                        it -> assertThat(it).contains("ping, 3 values, median 22ms"));
     }
 
     @Test

@@ -138,7 +138,8 @@ class PercentileOutputTest extends ToolOutputFixture {
     @Test
     void wrkGivesItsFewPercentilesAndItsErrorsAreNamed() {
         assertThat(read(WRK).summary())
-                .isEqualTo("wrk output, 900 values, median 250us, p99 46.51ms, maximum 1.500s");
+                .startsWith("wrk output, 900 values, median 250us, p99 46.51ms, maximum 1.500s");
+        assertThat(read(WRK).failed()).isEqualTo(9.0 / 909);
         assertThat(notes)
                 .anyMatch(it ->
                         it.contains("read 2, write 0, timeout 7); those requests are missing"))

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.time.Duration;
 import java.util.Random;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 class PingOutputTest extends ToolOutputFixture {
@@ -38,7 +39,7 @@ class PingOutputTest extends ToolOutputFixture {
         var series = read(replies(1, 2, 3) + end);
 
         assertThat(series.loss()).isEqualTo(0.25);
-        assertThat(millisOf(series)).containsExactly(10.0, 10.0, 10.0);
+        assertThat(millisOf(series)).containsExactly(20.0, 20.0, 20.0);
         assertThat(notes)
                 .contains("25 % of the round trips were lost; set topology.network.loss: 13.4%");
     }
@@ -127,6 +128,31 @@ class PingOutputTest extends ToolOutputFixture {
         assertThat(series.loss()).isEqualTo(0.25);
         assertThat(series.span()).contains(Duration.ofMillis(2002));
         assertWindowsChangesNothing(run);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "64 bajtů od a: pořadí=%s TTL=57 čas=20,5 ms|300 paketů odesláno, 250 přijato, 16%"
+                        + " ztráta, čas 59800 ms",
+                "64 字节，来自 a: icmp_seq=%s ttl=57 时间=20.5 毫秒|已发送 300 个包， 已接收 250 个包, 16% 丢失, 耗时 59800"
+                        + " 毫秒",
+                "64 байт от a: icmp_seq=%s ttl=57 время=20.5 мс|300 передано, 250 получено, 16%"
+                        + " потерь, время 59800мс",
+                "{\"seq\":%s,\"ttl\":57,\"time\":\"20.5\"}|{\"transmitted\":300,\"received\":250,\"time\":59800}"
+            })
+    void anyLanguageAndJsonGiveTheSameOutage(String lines) {
+        var forms = lines.split("\\|");
+        var series =
+                read(
+                        IntStream.rangeClosed(1, 300)
+                                        .filter(it -> it <= 100 || it > 150)
+                                        .mapToObj(it -> forms[0].formatted(it) + "\n")
+                                        .collect(Collectors.joining())
+                                + forms[1]);
+
+        assertThat(series.outages()).containsExactly(Duration.ofSeconds(10));
+        assertThat(millisOf(series)).hasSize(250).containsOnly(20.5);
     }
 
     @Test

@@ -66,6 +66,23 @@ class PrometheusJsonTest {
     }
 
     @Test
+    void theStepInWhichASumOfCountersFallsIsLeftOut() {
+        var values = "[[0,\"900\"],[10,\"920\"],[20,\"500\"],[30,\"520\"]]";
+        var series = read(response("", "values", values, values)).series();
+
+        assertThat(series.count()).isEqualTo(40);
+        assertThat(series.perSecond()).hasValue(2);
+    }
+
+    @Test
+    void bothSpellingsOfABoundAreOneBucket() {
+        var text = response("", "values", "[[1,\"1.5\"],[2,\"1\"]]", "[[1,\"2\"],[2,\"2\"]]");
+        var other = ",{\"metric\":{\"le\":\"0.10\"},\"values\":[[2,\"0.5\"]]}]}}";
+
+        assertThat(read(text.replace("]}]}}", "]}" + other)).millis(0.75)).isEqualTo(100);
+    }
+
+    @Test
     void whatIsNoClassicHistogramIsRefusedByItsCause() {
         var text = response(NAME, "value", "[1,\"3\"]", "[1,\"4\"]");
         assertThat(

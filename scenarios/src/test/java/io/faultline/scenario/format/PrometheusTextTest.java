@@ -52,7 +52,9 @@ class PrometheusTextTest {
                                         new Point(80, 2e6),
                                         new Point(80, 4e6),
                                         new Point(100, 8e6)),
-                                100));
+                                100,
+                                true,
+                                0));
         assertThat(read.series().subject()).isEqualTo(Subject.FLUSH);
     }
 
@@ -118,6 +120,23 @@ class PrometheusTextTest {
         assertThat(read(SUMMARY + SUMMARY, "series=*").error()).contains("cannot be merged");
         assertThat(read(SUMMARY.replaceAll("0\\.00\\d", "NaN")).error())
                 .contains("no recent values");
+    }
+
+    @Test
+    void theCountOfASummaryIsThatOfItsWindowOrUnknown() {
+        assertThat(read(SUMMARY.replace("count 7", "count 7000")).series().count()).isEqualTo(256);
+        assertThat(read(SUMMARY.replace("go_gc", "call")).series().count()).isZero();
+    }
+
+    @Test
+    void theMaximumOfMicrometerEndsTheTail() {
+        for (var text :
+                List.of(
+                        "a_seconds{quantile=\"0.5\"} 0.1\na_seconds{quantile=\"0.9\"} 0.2\n",
+                        "a_seconds_bucket{le=\"1\"} 8\na_seconds_bucket{le=\"+Inf\"} 9\n")) {
+            assertThat(read(text + "a_seconds_max 4.2\n").series().distribution().max())
+                    .isEqualTo(4.2e9);
+        }
     }
 
     @Test

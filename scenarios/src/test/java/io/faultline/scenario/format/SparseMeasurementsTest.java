@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Files that summarise their values with a few percentiles.
 class SparseMeasurementsTest extends ToolOutputFixture {
@@ -25,37 +23,21 @@ class SparseMeasurementsTest extends ToolOutputFixture {
                 .formatted(mean, max);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {26, 40, 300})
-    void theTailBeforeAFarMaximumAgreesWithTheMean(int mean) {
-        var series = read(k6(mean, "1m30s"));
+    @Test
+    void aFarMaximumIsOneValue() {
+        var series = read(k6(34, "1m30s"));
 
-        assertThat(series.distribution().mean() / 1e6).isCloseTo(mean, within(0.01));
         assertThat(millisAt(0.95, series)).isEqualTo(50);
         assertThat(millisAt(1 - 0.5 / series.count(), series)).isEqualTo(90_000);
         assertThat(series.summary()).matches(".*median 20ms, p99 \\S+ \\(interpolated\\), .*");
+        assertThat(notes).noneMatch(it -> it.contains("but its own is"));
     }
 
     @Test
-    void valuesBeforeANearMaximumAreUniform() {
-        assertThat(millisAt(0.975, read(k6(24, "70ms")))).isEqualTo(60);
-        assertThat(notes).noneMatch(it -> it.contains("Pareto"));
-    }
+    void aMeanThatThePercentilesMissIsReported() {
+        read(k6(300, "1m30s"));
 
-    @Test
-    void theSumOfASummaryLimitsItsLongValuesUnlessItContradictsTheQuantiles() {
-        var summary =
-                """
-                gc_seconds{quantile="0.5"} 0.001
-                gc_seconds{quantile="0.9"} 0.002
-                gc_seconds{quantile="1"} 4
-                gc_seconds_count 10000
-                gc_seconds_sum %s
-                """;
-
-        assertThat(read(summary.formatted(16)).distribution().mean()).isCloseTo(1.6e6, within(1e3));
-        assertThat(read(summary.formatted(1)).distribution().mean()).isGreaterThan(2e6);
-        assertThat(notes).anyMatch(it -> it.contains("but the file's is 100us"));
+        assertThat(notes).anyMatch(it -> it.contains("mean of 33.84ms, but its own is 300ms"));
     }
 
     @Test
@@ -66,12 +48,12 @@ class SparseMeasurementsTest extends ToolOutputFixture {
     }
 
     @Test
-    void addedPointsInventNoCountAndSurviveBeingWritten() {
+    void percentilesInventNoCountAndSurviveBeingWritten() {
         var series = read("percentile,latency_ms\n50,5\n90,10\n100,10000\n");
         var written = Distributions.SYNTAX.print().apply(series.distribution());
 
         assertThat(series.count()).isZero();
-        assertThat(MeasuredTail.of(series.distribution()).orElseThrow().count()).isEqualTo(100);
+        assertThat(MeasuredTail.of(series.distribution()).orElseThrow().isCountKnown()).isFalse();
         assertThat(Distributions.SYNTAX.parse().apply(written)).isEqualTo(series.distribution());
     }
 
@@ -88,7 +70,7 @@ class SparseMeasurementsTest extends ToolOutputFixture {
     @Test
     void theAggregateReportOfJMeterGivesItsTotalOrALabel() {
         assertThat(read(AGGREGATE).summary())
-                .endsWith("500 values, median 40ms, p99 200ms, maximum 300ms");
+                .contains("500 values, median 40ms, p99 200ms, maximum 300ms");
         assertThat(millisAt(0.9, read(AGGREGATE, "series=cart"))).isEqualTo(50);
         assertSpreadsheetsChangeNothing(AGGREGATE);
         assertThat(errorOf("Label,# Samples,Average,Min,Max\nTOTAL,5,2,1,3\n"))

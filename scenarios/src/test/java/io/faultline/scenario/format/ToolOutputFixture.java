@@ -28,7 +28,7 @@ abstract class ToolOutputFixture {
         return read(text.getBytes(StandardCharsets.UTF_8), options);
     }
 
-    private LatencySeries read(byte[] bytes, String... options) {
+    protected LatencySeries read(byte[] bytes, String... options) {
         var problems = new Problems();
         var series = read(bytes, problems, options);
         assertThat(problems.sorted()).isEmpty();

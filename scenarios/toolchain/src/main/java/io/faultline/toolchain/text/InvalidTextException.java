@@ -21,6 +21,13 @@ public final class InvalidTextException extends IllegalArgumentException {
         column = (int) lines.getLast().codePoints().count();
     }
 
+    InvalidTextException(String file, Charset encoding, int line, int column) {
+        this.file = file;
+        this.encoding = encoding.name();
+        this.line = line;
+        this.column = column;
+    }
+
     /// From 1.
     public int line() {
         return line;

@@ -5,6 +5,7 @@ import org.apache.commons.io.input.BOMInputStream;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -30,22 +31,25 @@ public final class TextFile {
         this(name, bytes, StandardCharsets.UTF_8);
     }
 
-    @SuppressWarnings("deprecation") // A user's project may pin a Commons IO without the builder.
     public TextFile(String name, byte[] bytes, Charset stated) {
         this.name = name;
-        try (var in =
-                new BOMInputStream(
-                        new ByteArrayInputStream(bytes),
-                        ByteOrderMark.UTF_8,
-                        ByteOrderMark.UTF_16LE,
-                        ByteOrderMark.UTF_16BE,
-                        ByteOrderMark.UTF_32LE,
-                        ByteOrderMark.UTF_32BE)) {
+        try (var in = withoutMark(new ByteArrayInputStream(bytes))) {
             encoding = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : stated;
             content = ByteBuffer.wrap(bytes).position(in.hasBOM() ? in.getBOM().length() : 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @SuppressWarnings("deprecation") // A user's project may pin a Commons IO without the builder.
+    static BOMInputStream withoutMark(InputStream bytes) throws IOException {
+        return new BOMInputStream(
+                bytes,
+                ByteOrderMark.UTF_8,
+                ByteOrderMark.UTF_16LE,
+                ByteOrderMark.UTF_16BE,
+                ByteOrderMark.UTF_32LE,
+                ByteOrderMark.UTF_32BE);
     }
 
     /// The bytes of a file; empty if it exceeds the size limit.
