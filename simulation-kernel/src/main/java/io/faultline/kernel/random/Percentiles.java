@@ -44,6 +44,7 @@ public record Percentiles(List<Point> points, long count, boolean areBuckets, do
             throw new IllegalArgumentException(
                     "percentiles need one above p0, and a count that is not negative");
         }
+        Require.finite("shape", shape);
         if (shape != 0 && !(shape >= MIN_SHAPE)) {
             throw new IllegalArgumentException(
                     "shape must be at least %s; got %s".formatted(MIN_SHAPE, shape));

@@ -288,7 +288,7 @@ class DistributionContractTest {
     @FieldSource("SAMPLES")
     void aParameterThatIsNotFiniteIsRejectedByNameAndValue(Sample sample) {
         for (var component : parametersOf(sample)) {
-            if (component.getType() == int.class) {
+            if (component.getType() == int.class || component.getType() == boolean.class) {
                 continue;
             }
             for (double bad : new double[] {Double.NaN, 1 / 0.0, -1 / 0.0}) {
