@@ -139,7 +139,8 @@ class PingOutputTest extends ToolOutputFixture {
                         + " 毫秒",
                 "64 байт от a: icmp_seq=%s ttl=57 время=20.5 мс|300 передано, 250 получено, 16%"
                         + " потерь, время 59800мс",
-                "{\"seq\":%s,\"ttl\":57,\"time\":\"20.5\"}|{\"transmitted\":300,\"received\":250,\"time\":59800}"
+                "{\"seq\":%s,\"ttl\":57,\"time\":\"20.5\"}|"
+                        + "{\"transmitted\":300,\"received\":250,\"time\":59800}"
             })
     void anyLanguageAndJsonGiveTheSameOutage(String lines) {
         var forms = lines.split("\\|");

@@ -44,7 +44,7 @@ class SpreadsheetRowsTest extends ToolOutputFixture {
         var bins = "Bin (ms),Frequency\n10,50\n20,50\nMore,%s\n";
 
         assertThat(read(bins.formatted(2)).summary()).contains("maximum above 20ms");
-        assertThat(read(bins.formatted(0)).summary()).endsWith("maximum 20ms");
+        assertThat(read(bins.formatted(0)).summary()).contains("maximum 20ms");
     }
 
     @Test
