@@ -49,11 +49,15 @@ public final class ScenarioParser {
                     .toList();
 
     /// The names that a parameter must not have. Released scenarios may have one called `clients`,
-    /// `entities` or `compose`.
+    /// `tune`, `entities` or `compose`.
     private static final List<String> RESERVED =
             KEYS.stream()
                     .filter(key ->
-                            !List.of("clients", EntityDefaults.KEY, ComposePrograms.COMPOSE_KEY)
+                            !List.of(
+                                            "clients",
+                                            "tune",
+                                            EntityDefaults.KEY,
+                                            ComposePrograms.COMPOSE_KEY)
                                     .contains(key))
                     .toList();
 

@@ -171,7 +171,8 @@ class HuntTest {
                 scenario.expect(),
                 scenario.thresholds(),
                 scenario.limits(),
-                scenario.observe());
+                scenario.observe(),
+                scenario.tune());
     }
 
     /// Whether a judgement is violated in a run, among others or not.

@@ -96,7 +96,8 @@ class ScenarioWriterTest {
                 scenario.expect(),
                 scenario.thresholds(),
                 scenario.limits(),
-                scenario.observe());
+                scenario.observe(),
+                Optional.empty());
     }
 
     private static String withoutComments(String yaml) {

@@ -107,6 +107,12 @@ final class Axes {
         return axis;
     }
 
+    static void title(ValueAxis axis, String title) {
+        axis.setLabel(title);
+        axis.setLabelFont(BundledFont.of(FONT_SIZE));
+        axis.setLabelPaint(Ink.MUTED.paint());
+    }
+
     private static void plain(ValueAxis axis) {
         axis.setTickLabelFont(BundledFont.of(FONT_SIZE));
         axis.setTickMarksVisible(false);

@@ -1,8 +1,11 @@
 package io.faultline.report.chart;
 
+import io.faultline.report.Unchecked;
+
 import org.apache.batik.svggen.DOMGroupManager;
 import org.apache.batik.svggen.SVGGeneratorContext;
 import org.apache.batik.svggen.SVGGraphics2D;
+import org.jfree.chart.ChartUtils;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.plot.Plot;
 import org.jfree.chart.ui.RectangleInsets;
@@ -45,6 +48,7 @@ final class FigureGraphics extends SVGGraphics2D {
     private static final String STYLE =
             "<style>svg{background:#fff;font:12px sans-serif}"
                     + ".f-none{fill:none}.s-none{stroke:none}.f-muted{fill:#5b6673}"
+                    + ".s-muted{stroke:#5b6673}.f-bars{fill:#b3d5e8}"
                     + ".s-grid{stroke:#dfe4ea}.f-grid{fill:#dfe4ea}"
                     + ".s-curve-1{stroke:#c48700}.f-curve-1{fill:#c48700}"
                     + ".s-curve-2{stroke:#c24f00}.f-curve-2{fill:#c24f00}"
@@ -88,6 +92,14 @@ final class FigureGraphics extends SVGGraphics2D {
                         .formatted(width, height, escaped(label)));
         write(graphics.getRoot(), svg);
         return svg.append("</svg>").toString();
+    }
+
+    /// A plot as a PNG file, with two pixels for each of its own.
+    static byte[] png(Plot plot, int width, int height) {
+        var chart = new JFreeChart(null, null, plot, false);
+        chart.setBackgroundPaint(Color.WHITE);
+        var image = chart.createBufferedImage(2 * width, 2 * height, width, height, null);
+        return Unchecked.get(() -> ChartUtils.encodeAsPNG(image));
     }
 
     /// An `svg` element as a picture of its own, with its colours.

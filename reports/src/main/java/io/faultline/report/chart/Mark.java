@@ -24,7 +24,7 @@ final class Mark extends AbstractXYAnnotation {
     private static final double LETTER_SIZE = 10.5;
     private static final double CAP_HEIGHT = 0.73;
 
-    private final BiConsumer<FigureGraphics, Place> painter;
+    private final BiConsumer<Graphics2D, Place> painter;
 
     /// Where the plot puts its units.
     private record Place(ValueAxis domain, ValueAxis range, Rectangle2D dataArea) {
@@ -37,7 +37,7 @@ final class Mark extends AbstractXYAnnotation {
         }
     }
 
-    private Mark(BiConsumer<FigureGraphics, Place> painter) {
+    private Mark(BiConsumer<Graphics2D, Place> painter) {
         this.painter = painter;
     }
 
@@ -50,7 +50,7 @@ final class Mark extends AbstractXYAnnotation {
             ValueAxis range,
             int rendererIndex,
             PlotRenderingInfo info) {
-        painter.accept((FigureGraphics) g2, new Place(domain, range, dataArea));
+        painter.accept(g2, new Place(domain, range, dataArea));
     }
 
     /// A box from `x1` to `x2`, at least `least` pixels wide.
@@ -63,7 +63,13 @@ final class Mark extends AbstractXYAnnotation {
             double width = Math.max(least, place.x(x2) - left);
             double top = Math.min(place.y(y1), place.y(y2));
             double height = Math.abs(place.y(y2) - place.y(y1));
-            g2.box(new Rectangle2D.Double(left, top, width, height), ink, title);
+            var box = new Rectangle2D.Double(left, top, width, height);
+            if (g2 instanceof FigureGraphics svg) {
+                svg.box(box, ink, title);
+            } else {
+                g2.setPaint(ink.paint());
+                g2.fill(box);
+            }
         });
     }
 

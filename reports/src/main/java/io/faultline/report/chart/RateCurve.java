@@ -17,9 +17,7 @@ import java.util.stream.IntStream;
 ///
 /// @param points in the order of the values, which are drawn at equal distances
 /// @param budget the highest rate that is allowed
-/// @param endOfData the rate below which the points are extrapolated
-public record RateCurve(
-        String title, List<Point> points, OptionalDouble budget, OptionalDouble endOfData) {
+public record RateCurve(String title, List<Point> points, OptionalDouble budget) {
 
     private static final int WIDTH = 420;
     private static final int HEIGHT = 260;
@@ -35,7 +33,7 @@ public record RateCurve(
                 DoubleStream.concat(
                                 points.stream()
                                         .flatMapToDouble(it -> DoubleStream.of(it.value, it.high)),
-                                DoubleStream.concat(budget.stream(), endOfData.stream()))
+                                budget.stream())
                         .map(StrictMath::log10)
                         .summaryStatistics();
         double pad = Math.max(MARGIN, (extent.getMax() - extent.getMin()) / 10);
@@ -52,7 +50,7 @@ public record RateCurve(
         var range = Axes.ascending(bottom, top, decades(bottom, top));
         var plot = Axes.grid(domain, range, 8, 8);
         double above = (top - bottom) / 28;
-        endOfData.ifPresent(it -> addLevel(plot, right, it, above, "end of the data", Ink.MUTED));
+
         budget.ifPresent(it -> addLevel(plot, right, it, -above, "budget", Ink.BAD));
         for (int i = 0; i < points.size(); i++) {
             var point = points.get(i);

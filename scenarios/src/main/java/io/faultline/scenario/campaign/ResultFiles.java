@@ -30,7 +30,9 @@ public enum ResultFiles {
     SWEEP(
             "{plan.ndjson,runs.ndjson,inputs.json,sweep.json,sweep.html}",
             "{runs.csv,cells.csv,samples.csv,latencies.hlog}"),
-    TUNE("{plan.ndjson,runs.ndjson,inputs.json,tune.json,tune.html,tuned.yaml}"),
+    TUNE(
+            "{plan.ndjson,runs.ndjson,inputs.json,tune.json,tune.html,tuned.yaml}",
+            "timeout.{svg,png}"),
     ESTIMATE("{ascents.ndjson,estimate.html}"),
     SHRINK("{shrunk.yaml,shrunk.txt,shrunk.html,report.html,*Seed*[0-9]Test.java}"),
     EXPLANATION("{explain.json,explain.txt,explain.html,cascade.dot}");

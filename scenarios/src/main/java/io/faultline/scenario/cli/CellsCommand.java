@@ -95,6 +95,11 @@ abstract class CellsCommand extends Subcommand {
         return source.written(source.source(), values);
     }
 
+    /// The same for values that are only considered, on which nothing is remarked.
+    final ParsedScenario parseQuietly(Map<String, String> values) {
+        return source.written(source.source(), values, _ -> {});
+    }
+
     final LocalEngine localEngine() {
         return jobs.engine();
     }

@@ -6,12 +6,7 @@ import io.faultline.scenario.ComparedEffects;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.cli.ProjectInitializer.Outcome;
-import io.faultline.scenario.format.DataFiles;
-import io.faultline.scenario.format.EmpiricalDistributionReader;
-import io.faultline.scenario.format.LatencySeries;
 import io.faultline.scenario.format.Names;
-import io.faultline.scenario.format.Place;
-import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.init.CurlCommand;
 import io.faultline.scenario.init.SeedCost;
 import io.faultline.scenario.preset.Presets;
@@ -22,7 +17,6 @@ import picocli.CommandLine.Parameters;
 
 import java.io.BufferedReader;
 import java.io.Console;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +46,7 @@ final class InitCommand extends Subcommand {
 
     private static final int DEFAULT_SHARDS = 30;
     private static final int DEFAULT_MACHINES = 10;
-    private static final int MEASURED_NODES = 5;
+
     private static final int SUGGESTED_SEED_COUNT = 100;
 
     private final Optional<BufferedReader> promptInput;
@@ -146,6 +140,15 @@ final class InitCommand extends Subcommand {
                             + " timeouts.yaml.")
     private String from;
 
+    @Option(
+            names = "--for",
+            paramLabel = "TIMEOUT",
+            description =
+                    "The timeout that --from decides: request, probe, lease, election (also for any"
+                            + " other failure detector) or barrier, with --shards workers. Default:"
+                            + " request for requests, otherwise that of --like, or election.")
+    private TimeoutQuestion question;
+
     /// For shell completion.
     static final class PresetNames implements Iterable<String> {
         @Override
@@ -176,11 +179,14 @@ final class InitCommand extends Subcommand {
         if (template != null && !entities) {
             throw new UsageException("--template requires --entities; add it");
         }
+        if (question != null && from == null) {
+            throw new UsageException("--for requires --from; add a file of measurements");
+        }
         if (from != null) {
             if (program || entities || redraft || curl != null || zones != null) {
                 throw new UsageException(
-                        "--from takes only a FILE, --like, --shards and --machines; remove the"
-                                + " other options");
+                        "--from takes only a FILE, --for, --like, --shards and --machines; remove"
+                                + " the other options");
             }
             return writeMeasuredScenario();
         }
@@ -226,54 +232,33 @@ final class InitCommand extends Subcommand {
     private int writeMeasuredScenario() throws IOException {
         checkPreset();
         file = requireAbsent(file == null ? Path.of("timeouts.yaml") : file);
-        var problems = new Problems();
-        var series =
-                new EmpiricalDistributionReader(
-                                new DataFiles(Optional.of(Path.of("")), problems, this::printNote),
-                                problems)
-                        .readSeries(Place.whole("--from"), from)
-                        .orElseThrow(
-                                () -> new UsageException(problems.sorted().getFirst().message()));
-        if (like == null && series.subject() == LatencySeries.Subject.FLUSH) {
-            like = "etcd";
-            printNote(
-                    "these are flushes of a disk, so the scenario is of etcd; choose"
-                            + " another system with --like");
-        }
+        var timeouts =
+                new TimeoutInitializer(
+                        from,
+                        Optional.ofNullable(question),
+                        Optional.ofNullable(like),
+                        this::printNote);
+        like = timeouts.preset().orElse(null);
+        boolean isSizeAssumed = shards == null && machines == null;
         int members =
                 like == null
-                        ? MEASURED_NODES
-                        : Deployment.of(like).members().orElse(MEASURED_NODES);
+                        ? timeouts.question().usualSize()
+                        : Deployment.of(like).members().orElse(timeouts.question().usualSize());
         machines =
                 Objects.requireNonNullElse(
                         machines, Math.min(members, Objects.requireNonNullElse(shards, members)));
         shards = Objects.requireNonNullElse(shards, machines);
         zones = 1;
-        starterScenario(); // It checks the sizes.
-        var parts = from.split(",", 2);
-        var data =
-                file.toAbsolutePath()
-                        .normalize()
-                        .getParent()
-                        .relativize(Path.of(parts[0].strip()).toAbsolutePath().normalize());
-        // A name without an extension or a directory would be taken for a duration.
-        var arguments =
-                (data.toString().contains(".") ? "" : "./")
-                        + data.toString().replace(File.separatorChar, '/')
-                        + (parts.length > 1 ? "," + parts[1] : "");
-        var scenario =
-                new MeasuredScenario(
-                        scenarioName(),
-                        series,
-                        arguments,
-                        Optional.ofNullable(like),
-                        shards,
-                        machines);
-        var tune =
-                "./faultline tune %s %s"
-                        .formatted(ShellWords.quoted(file.toString()), scenario.tuneOptions());
-        scenario.assumption().ifPresent(this::printNote);
-        Files.writeString(file, scenario.toYaml(), StandardOpenOption.CREATE_NEW);
+        UsageException.requireAtLeast(1, "--shards", shards);
+        if (timeouts.question() == TimeoutQuestion.LEASE
+                || timeouts.question() == TimeoutQuestion.ELECTION) {
+            starterScenario(); // It checks the sizes.
+        }
+        var tune = "./faultline tune " + ShellWords.quoted(file.toString());
+        Files.writeString(
+                file,
+                timeouts.toYaml(file, scenarioName(), shards, machines, isSizeAssumed),
+                StandardOpenOption.CREATE_NEW);
         stdout().println("written: " + file);
         stdout().println("then:    " + Launcher.in(Path.of(""), tune));
         return Exit.OK;

@@ -5,90 +5,246 @@ import io.faultline.kernel.random.Empirical;
 import io.faultline.kernel.random.Exponential;
 import io.faultline.model.leadership.Election;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.Judge;
-import io.faultline.scenario.ParsedScenario;
-import io.faultline.scenario.ScenarioException;
-import io.faultline.scenario.ScenarioParser;
-import io.faultline.scenario.Source;
 import io.faultline.scenario.format.Durations;
 import io.faultline.scenario.format.LatencySeries;
 import io.faultline.scenario.format.LatencySeries.Subject;
-import io.faultline.scenario.format.MeasuredTail;
-import io.faultline.scenario.sweep.Axis;
-import io.faultline.scenario.sweep.SystemAxes;
-import io.faultline.scenario.tune.RateBudget;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/// Writes the scenario of `faultline init --from FILE`, in which `tune` finds the timeout that a
-/// file of measurements calls for.
+/// Writes the scenario of `faultline init --from FILE`, without its goal. Every line that the file
+/// and the options do not determine says [#ASSUMED].
 ///
 /// @param arguments those of `empirical` that read the file
 /// @param nodes the number of machines, each with one shard unless `shards` is greater
+/// @param isSizeAssumed whether no option has stated these numbers
 record MeasuredScenario(
         String name,
+        TimeoutQuestion question,
         LatencySeries series,
         String arguments,
-        Optional<String> preset,
+        Optional<PresetTimeout> preset,
         int shards,
-        int nodes) {
+        int nodes,
+        boolean isSizeAssumed) {
+
+    static final String ASSUMED = "assumed";
 
     private static final double NANOS_PER_SECOND = 1e9;
 
     /// Enough for a run to show an error rate of 0.1%.
     private static final int REQUESTS_PER_RUN = 2_000;
 
-    private static final int PAUSES_PER_RUN = 100;
+    private static final int EPISODES_PER_RUN = 100;
     private static final Duration MIN_CHAOS = Duration.ofSeconds(30);
     private static final Duration MAX_CHAOS = Duration.ofMinutes(10);
 
-    private static final Duration LONGEST_USEFUL_TIMEOUT = Duration.ofMinutes(2);
+    /// The default of many HTTP clients and proxies.
+    private static final Duration USUAL_REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
-    /// With this mean, hardly a run has none.
-    private static final int OUTAGES_PER_RUN = 10;
-
-    private static final Duration MAX_CHAOS_WITH_OUTAGES = Duration.ofHours(1);
-
-    /// Fewer say little about the longest.
-    private static final int TELLING_OUTAGES = 10;
-
-    /// What is assumed if the file does not say for how long it has measured.
+    /// How often durations occur, if the file does not say.
     private static final double USUAL_WRITES_PER_SECOND = 10;
 
     private static final double USUAL_PAUSES_PER_SECOND = 0.1;
 
-    /// A preset's own timeout decides a failover, so with a preset any durations but those of
-    /// messages are stalls of a node.
-    private boolean isOfRequests() {
-        return series.subject() == Subject.REQUEST && preset.isEmpty();
+    /// A node that is stalled for a larger share of the time is not worth keeping.
+    private static final double MAX_STALLED = 0.5;
+
+    /// The setting that `tune` varies.
+    String varied() {
+        return preset.map(PresetTimeout::varied).orElse("timeout");
     }
 
-    /// What the scenario assumes and the file does not say.
-    Optional<String> assumption() {
-        int outages = series.outages().size();
-        if (outages > 0 && outages < TELLING_OUTAGES) {
-            return Optional.of(
-                    "the scenario assumes that each node has such outages, but %s cannot show how long they may last; measure for longer, or correct 'repair'"
-                            .formatted(Quantity.count(outages, "outage")));
-        }
-        if (isOfRequests() || series.subject() == Subject.MESSAGE || hasRate()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                "the file does not say how often these durations occur, so the scenario assumes %s per second on each node; correct the line that says 'assumed'"
-                        .formatted(number(perSecond())));
+    /// @throws UsageException if the durations cannot be what the question takes them for
+    String toYaml() {
+        var body =
+                switch (question) {
+                    case REQUEST -> requests();
+                    case BARRIER -> barrier();
+                    case PROBE -> series.subject() == Subject.PAUSE ? silences() : probes();
+                    case LEASE, ELECTION -> silences();
+                };
+        return "apiVersion: faultline/v2\nname: %s\n%sobserve: { messages: false }\n"
+                .formatted(name, body);
     }
 
-    private boolean hasRate() {
-        return series.count() > 0 && series.span().filter(Duration::isPositive).isPresent();
+    private String requests() {
+        double slowest = series.distribution().quantile(0.9999);
+        double rate = series.perSecond().orElse(USUAL_WRITES_PER_SECOND);
+        return """
+        about: clients give up on requests that take too long
+        params:
+          timeout: %s # assumed: your current timeout
+          retries: 0 # assumed
+        topology: { partitions: 1, network: { latency: 0ms } } # the measurements include the network
+        workload:
+          rate: %s/s # %s
+          service: %s
+          discipline: concurrent # assumed: retries do not slow the service
+          clients: { timeout: $timeout, retries: $retries }
+        phases: { chaos: %s }
+        """
+                .formatted(
+                        duration(Math.max(USUAL_REQUEST_TIMEOUT.toNanos(), 10 * slowest)),
+                        number(rate),
+                        sourceOfRate(),
+                        empirical(),
+                        duration(
+                                Math.max(
+                                        10 * slowest, REQUESTS_PER_RUN * NANOS_PER_SECOND / rate)));
+    }
+
+    private String barrier() {
+        double median = series.distribution().quantile(0.5);
+        return """
+        about: workers meet at a barrier, and one that is too slow breaks the round
+        params:
+          timeout: %s # assumed: your current timeout is twice the median
+        topology:
+          partitions: %s # workers%s
+          network: { latency: 0ms } # assumed
+        protocol:
+          barrier:
+            timeout: $timeout
+            opens: release
+            work: %s # assumed: independent of the other workers
+        phases: { chaos: %s }
+        """
+                .formatted(
+                        duration(Math.max(1e6, 2 * median)),
+                        shards,
+                        sourceOfSize(),
+                        empirical(),
+                        duration(Math.max(1e6, median) * EPISODES_PER_RUN));
+    }
+
+    private String probes() {
+        return """
+        about: a health check takes slow responses for failures
+        %stopology:
+          partitions: %s # probed servers%s
+          network: { latency: 0ms } # the measurements include the network
+        protocol:
+        %s
+        phases: { chaos: 1h }
+        faults:
+          - during: 0s..1h
+            message-delay:
+              from: [%s]
+              extra: %s # assumed: independent of the previous probe
+        """
+                .formatted(
+                        parameters(),
+                        shards,
+                        sourceOfSize(),
+                        protocol(),
+                        IntStream.range(0, shards)
+                                .mapToObj(it -> "n" + it)
+                                .collect(Collectors.joining(", ")),
+                        empirical());
+    }
+
+    private String parameters() {
+        var values =
+                switch (question) {
+                    case PROBE -> List.of("timeout: 1s", "period: 10s", "misses: 3");
+                    case LEASE -> List.of("timeout: 15s", "renew: 2s");
+                    default -> List.of("timeout: 10s", "heartbeat: 1s");
+                };
+        return preset.isPresent()
+                ? ""
+                : values.stream()
+                        .map(it -> "  " + it + " # assumed: your current setting\n")
+                        .collect(Collectors.joining("", "params:\n", ""));
+    }
+
+    private String protocol() {
+        if (preset.isPresent()) {
+            return "  preset: %s # assumed: with its default settings"
+                    .formatted(preset.get().name());
+        }
+        return switch (question) {
+            case PROBE ->
+                    "  detector: { kind: probe, heartbeat: $period, timeout: $timeout, misses:"
+                            + " $misses }";
+            case LEASE ->
+                    "  leadership: { kind: lease, lasts: $timeout, renew: $renew, ask: $renew }";
+            default ->
+                    "  detector: { kind: heartbeat-timeout, heartbeat: $heartbeat, suspect:"
+                            + " $timeout, failure: $timeout }";
+        };
+    }
+
+    private String silences() {
+        boolean isOfNetwork = series.subject() == Subject.MESSAGE;
+        var lines = new ArrayList<String>();
+        lines.add("about: live nodes fall silent, and may be failed over needlessly");
+        lines.add(parameters() + "topology:");
+        lines.add("  partitions: %s # shards%s".formatted(shards, sourceOfSize()));
+        lines.add("  nodes: " + nodes);
+        lines.add(
+                isOfNetwork
+                        ? "  network: { latency: %s, loss: %s%% } # one way; assumed: the same on every link"
+                                .formatted(
+                                        empirical(),
+                                        number(100 * (1 - Math.sqrt(1 - series.loss()))))
+                        : "  network: { latency: 300us..1ms } # one way, assumed");
+        lines.add("protocol:");
+        lines.add(protocol());
+        if (isOfFlushes()) {
+            lines.add("  leadership:");
+            lines.add(
+                    "    entries: %s/s # writes, %s"
+                            .formatted(number(perSecond()), sourceOfRate()));
+            lines.add(
+                    "    flush: { takes: %s, blocking: true } # assumed: each is a flush that delays the heartbeats"
+                            .formatted(empirical()));
+            lines.add(phases(0));
+        } else if (isOfNetwork && !hasOutages()) {
+            lines.add(phases(MAX_CHAOS.toNanos()));
+        } else {
+            lines.addAll(stalls());
+        }
+        return String.join("\n", lines) + "\n";
+    }
+
+    private boolean isOfFlushes() {
+        return (series.subject() == Subject.FLUSH || series.subject() == Subject.UNNAMED)
+                && preset.filter(it -> it.protocol().leadership() instanceof Election).isPresent();
+    }
+
+    private List<String> stalls() {
+        double stalled = perSecond() * lengths().mean() / NANOS_PER_SECOND;
+        if (stalled > MAX_STALLED) {
+            throw new UsageException(
+                    "as stalls of a node, these durations would fill %s of its time; measure its pauses, or choose --for request or --for probe"
+                            .formatted(Quantity.share(Math.min(1, stalled))));
+        }
+
+        double between = NANOS_PER_SECOND / perSecond() / nodes;
+        return List.of(
+                phases(EPISODES_PER_RUN * between),
+                "faults:",
+                "  - renewal:",
+                "      between: exponential(mean=%s) # for all nodes together, %s"
+                        .formatted(
+                                duration(Math.max(between - lengths().mean(), between / 100)),
+                                sourceOfRate()),
+                "      repair: " + (hasOutages() ? outageLengths() : empirical()),
+                "    %s: { nodes: { mode: one } } # assumed: each silences a node, and all nodes have them"
+                        .formatted(hasOutages() ? "isolation" : "pause"));
+    }
+
+    private static String phases(double chaosNanos) {
+        return "phases: { warmup: 10s, chaos: %s, quiet: 10s }"
+                .formatted(
+                        duration(Math.clamp(chaosNanos, MIN_CHAOS.toNanos(), MAX_CHAOS.toNanos())));
     }
 
     private boolean hasOutages() {
@@ -96,7 +252,7 @@ record MeasuredScenario(
     }
 
     /// For how long a node is silent. Outages matter far more than the delays of messages.
-    private Distribution silences() {
+    private Distribution lengths() {
         var lengths = series.outages().stream().map(it -> (double) it.toNanos()).toList();
         return switch (lengths.size()) {
             case 0 -> series.distribution();
@@ -106,201 +262,42 @@ record MeasuredScenario(
         };
     }
 
-    /// How often each node has one of the [#silences].
+    /// How often each node has one of the [#lengths].
     private double perSecond() {
-        if (hasRate()) {
-            long count = hasOutages() ? series.outages().size() : series.count();
-            return count * NANOS_PER_SECOND / series.span().orElseThrow().toNanos();
+        if (hasOutages() && series.span().filter(Duration::isPositive).isPresent()) {
+            return series.outages().size() * NANOS_PER_SECOND / series.span().get().toNanos();
         }
-        return series.subject() == Subject.PAUSE
-                ? USUAL_PAUSES_PER_SECOND
-                : USUAL_WRITES_PER_SECOND;
+        return series.perSecond()
+                .orElse(
+                        series.subject() == Subject.FLUSH || isOfFlushes()
+                                ? USUAL_WRITES_PER_SECOND
+                                : USUAL_PAUSES_PER_SECOND);
     }
 
-    /// The options of `tune`.
-    String tuneOptions() {
-        if (isOfRequests()) {
-            return "--goal 'error.rate<0.1%' --vary timeout";
+    private String sourceOfRate() {
+        if (series.perSecond().isEmpty()) {
+            return "assumed: the file does not say how often";
         }
-        return "--goal 'needless.failovers<=1/%s' --vary %s"
-                .formatted(budgetPeriod(), preset.map(_ -> presetTimeout()).orElse("timeout"));
+        return question == TimeoutQuestion.REQUEST
+                ? "as measured"
+                : "as measured; assumed: the file covers one node";
     }
 
-    /// The longest period in which at most one duration would outlast any useful timeout.
-    private String budgetPeriod() {
-        var silences = silences();
-        double longest = LONGEST_USEFUL_TIMEOUT.toNanos();
-        double share =
-                silences instanceof Exponential
-                        ? StrictMath.exp(-longest / silences.mean())
-                        : MeasuredTail.of(silences)
-                                .map(it -> it.fit().survival(longest))
-                                .orElse(0.0);
-        return RateBudget.strictestFor(share * perSecond() * nodes * Duration.ofDays(1).toSeconds())
-                .period();
-    }
-
-    String toYaml() {
-        return header()
-                + (isOfRequests() ? requests() : failovers())
-                + "observe: { messages: false }\n";
-    }
-
-    private String header() {
-        return "apiVersion: faultline/v2\nname: %s\n".formatted(name);
-    }
-
-    private String requests() {
-        double slowest = series.distribution().quantile(0.9999);
-        long chaos = Math.max(MIN_CHAOS.toNanos(), (long) (100 * slowest));
-        return """
-        about: clients give up on requests that take too long
-        params: { timeout: %s } # your current timeout
-        topology: { partitions: 1, network: { latency: 0ms } } # the measurements include the network
-        workload:
-          rate: %s/s
-          service: %s # the tail continues the data
-          discipline: concurrent
-          clients: { timeout: $timeout, retries: 0 }
-        phases: { chaos: %s }
-        """
-                .formatted(
-                        duration(Math.max(1e6, 2 * series.distribution().quantile(0.99))),
-                        number(REQUESTS_PER_RUN * NANOS_PER_SECOND / chaos),
-                        empirical(",tail=pareto"),
-                        duration(chaos));
-    }
-
-    private String failovers() {
-        boolean isOfNetwork = series.subject() == Subject.MESSAGE;
-        boolean isOfFlushes =
-                !isOfNetwork
-                        && series.subject() != Subject.PAUSE
-                        && preset.isPresent()
-                        && bare().scenario().protocol().leadership() instanceof Election;
-        var lines = new ArrayList<String>();
-        lines.add("about: live nodes fall silent, and may be failed over needlessly");
-        if (preset.isEmpty()) {
-            lines.add("params: { heartbeat: 1s, timeout: 10s } # your current settings");
-        }
-        lines.add("topology:");
-        lines.add("  partitions: %s # shards".formatted(shards));
-        lines.add("  nodes: " + nodes);
-        lines.add(
-                isOfNetwork
-                        ? "  network: { latency: %s, loss: %s%% } # one way"
-                                .formatted(
-                                        empirical(""),
-                                        number(100 * (1 - Math.sqrt(1 - series.loss()))))
-                        : "  network: { latency: 300us..1ms } # one way");
-        lines.add("protocol:");
-        lines.add(
-                preset.map(it -> "  preset: " + it)
-                        .orElse(
-                                "  detector: { kind: heartbeat-timeout, heartbeat: $heartbeat,"
-                                        + " suspect: $timeout, failure: $timeout }"));
-        var source = hasRate() ? "as measured" : "assumed";
-        if (isOfFlushes) {
-            lines.add("  leadership:");
-            lines.add("    entries: %s/s # writes, %s".formatted(number(perSecond()), source));
-            lines.add(
-                    "    flush: { takes: %s, blocking: true } # a flush delays the heartbeats"
-                            .formatted(empirical("")));
-        }
-        double between = NANOS_PER_SECOND / perSecond() / nodes;
-        lines.add(
-                "phases: { warmup: 10s, chaos: %s, quiet: 10s }"
-                        .formatted(duration(chaosNanos(between))));
-        if (hasOutages() || !isOfNetwork && !isOfFlushes) {
-            lines.add("faults:");
-            lines.add("  - renewal:");
-            lines.add(
-                    "      between: exponential(mean=%s) # for all nodes together, %s"
-                            .formatted(
-                                    duration(Math.max(between - silences().mean(), between / 100)),
-                                    source));
-            lines.add("      repair: " + (hasOutages() ? outageLengths() : empirical("")));
-            lines.add(
-                    "    %s: { nodes: { mode: one } }"
-                            .formatted(hasOutages() ? "isolation" : "pause"));
-        }
-        return String.join("\n", lines) + "\n";
-    }
-
-    private double chaosNanos(double between) {
-        if (hasOutages()) {
-            return Math.clamp(
-                    OUTAGES_PER_RUN * between,
-                    MAX_CHAOS.toNanos(),
-                    MAX_CHAOS_WITH_OUTAGES.toNanos());
-        }
-        return series.subject() == Subject.MESSAGE
-                ? MAX_CHAOS.toNanos()
-                : Math.clamp(PAUSES_PER_RUN * between, MIN_CHAOS.toNanos(), MAX_CHAOS.toNanos());
+    private String sourceOfSize() {
+        return isSizeAssumed ? ", " + ASSUMED : "";
     }
 
     private String outageLengths() {
         var lengths =
                 series.outages().stream().map(Durations::print).collect(Collectors.joining(","));
-        return (silences() instanceof Exponential
+        return (lengths() instanceof Exponential
                         ? "'exponential(mean=%s)' # assumed from the only outage"
                         : "'empirical(%s)' # the outages")
                 .formatted(lengths);
     }
 
-    private String empirical(String more) {
-        return "'" + ("empirical(" + arguments + more + ")").replace("'", "''") + "'";
-    }
-
-    private ParsedScenario bare() {
-        return bare(Map.of());
-    }
-
-    private ParsedScenario bare(Map<String, String> settings) {
-        return new ScenarioParser(Judge.VOCABULARY).read(bareSource(), settings);
-    }
-
-    private Source bareSource() {
-        return new Source(
-                name,
-                header()
-                        + "topology: { partitions: %s, nodes: %s }\nprotocol: { preset: %s }\nphases: { chaos: 1m }\n"
-                                .formatted(shards, nodes, preset.orElseThrow()));
-    }
-
-    /// The preset's setting that lengthens a failover most, with values unless it is a duration.
-    private String presetTimeout() {
-        var system = new SystemAxes(bare());
-        var axes = system.aroundCurrentValues(bareSource(), system.defaultTunedPath());
-        var best =
-                axes.stream()
-                        .max(Comparator.comparingLong(this::failoverTimeIfDoubled))
-                        .orElseThrow(() ->
-                                new UsageException(
-                                        "the preset '%s' has no timeout to tune; choose another"
-                                                .formatted(preset.orElseThrow())));
-        var current =
-                system.currentValues(List.of(Axis.parse(best.settingPath() + "=1s")))
-                        .getOrDefault(best.settingPath(), "");
-        return best.settingPath()
-                + (current.endsWith("s") || current.endsWith("m")
-                        ? ""
-                        : "=" + String.join(",", best.values()));
-    }
-
-    private long failoverTimeIfDoubled(Axis axis) {
-        try {
-            var protocol =
-                    bare(Map.of(axis.settingPath(), axis.values().getLast())).scenario().protocol();
-            // Rarer heartbeats lengthen it too, but gain nothing.
-            var detection =
-                    protocol.detector()
-                            .map(it -> it.detection().minus(it.heartbeat().multipliedBy(2)))
-                            .orElse(Duration.ZERO);
-            return detection.plus(protocol.leadership().maxLeaderlessTime()).toNanos();
-        } catch (ScenarioException _) {
-            return Long.MIN_VALUE;
-        }
+    private String empirical() {
+        return "'" + ("empirical(" + arguments + ")").replace("'", "''") + "'";
     }
 
     private static String duration(double nanos) {

@@ -133,14 +133,18 @@ final class ScenarioSource {
     /// Reads the scenario, with what is changed in it here and `further`, and where its settings
     /// are written.
     ParsedScenario written(Source source, Map<String, String> further) {
-        findClasses();
-        var err = spec.commandLine().getErr();
-        Consumer<String> remarks =
+        return written(
+                source,
+                further,
                 remark -> {
                     if (remarked.add(remark)) {
-                        err.println("faultline: " + remark);
+                        spec.commandLine().getErr().println("faultline: " + remark);
                     }
-                };
+                });
+    }
+
+    ParsedScenario written(Source source, Map<String, String> further, Consumer<String> remarks) {
+        findClasses();
         var written = new ScenarioParser(Judge.VOCABULARY, remarks).read(source, with(further));
         var added = with(further);
         if (swarm && written.scenario().swarm().isEmpty() && !added.containsKey("swarm")) {

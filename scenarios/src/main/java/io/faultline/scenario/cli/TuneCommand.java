@@ -4,15 +4,16 @@ import io.faultline.model.RecordCopier;
 import io.faultline.report.WholeFile;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Entities;
-import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.Tuning;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.OutsideEvents;
 import io.faultline.scenario.campaign.OwnFile;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.check.MetricScope;
+import io.faultline.scenario.format.Durations;
 import io.faultline.scenario.lint.LintRule;
 import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.sweep.Axis;
@@ -20,11 +21,15 @@ import io.faultline.scenario.sweep.ParameterSweep;
 import io.faultline.scenario.sweep.SystemAxes;
 import io.faultline.scenario.tune.Forecasts;
 import io.faultline.scenario.tune.MeasuredCells;
-import io.faultline.scenario.tune.ShortestTimeout;
+import io.faultline.scenario.tune.RateBudget;
+import io.faultline.scenario.tune.RunSearch;
 import io.faultline.scenario.tune.TimeoutCandidates;
+import io.faultline.scenario.tune.TimeoutGoal;
+import io.faultline.scenario.tune.TimeoutGrid;
 import io.faultline.scenario.tune.Tuner;
 import io.faultline.scenario.tune.TuningGoal;
 import io.faultline.scenario.tune.TuningObjective;
+import io.faultline.scenario.tune.TuningQuestion;
 import io.faultline.scenario.tune.TuningReport;
 
 import picocli.CommandLine.Command;
@@ -55,6 +60,9 @@ final class TuneCommand extends CellsCommand {
 
     /// A comma between the braces of a metric separates its tags.
     private static final String METRIC_SEPARATOR = ",(?![^{]*})";
+
+    /// Whole runs only check a forecast, and the scenario's other expectations.
+    private static final int CHECKING_SEEDS = 2;
 
     private static final Defaults MODEL_DEFAULTS =
             new Defaults(List.of("mistakes"), 20, 50, false, Optional.empty());
@@ -99,7 +107,8 @@ final class TuneCommand extends CellsCommand {
             names = "--goal",
             paramLabel = "THRESHOLD",
             description = {
-                "A goal that all runs together must meet; may be repeated.",
+                "A goal that all runs together must meet; may be repeated. Default: those under the"
+                        + " scenario's key tune, as for --vary and --minimise.",
                 "For example: --goal 'needless.failovers<=1/year', --goal 'error.rate<0.1%%' or"
                         + " --goal 'detection.latency p99<400ms'"
             })
@@ -111,10 +120,10 @@ final class TuneCommand extends CellsCommand {
             split = METRIC_SEPARATOR,
             splitSynopsisLabel = ",",
             description =
-                    "The metric or varied setting to minimise among the settings that meet the"
-                        + " goals. Default: the timeout that --vary names without values, or the"
-                        + " only setting if a goal is a rate; otherwise mistakes, or for programs"
-                        + " 'success.gap max' and error.rate.")
+                    "The metric, the varied setting, or for one timeout the downtime, to minimise"
+                        + " among the settings that meet the goals. Default: the timeout that"
+                        + " --vary names without values, or the only setting if a goal is a rate;"
+                        + " otherwise mistakes, or for programs 'success.gap max' and error.rate.")
     private List<String> minimised = new ArrayList<>();
 
     @Option(
@@ -165,6 +174,20 @@ final class TuneCommand extends CellsCommand {
     private boolean thorough;
 
     @Option(
+            names = "--crashes",
+            paramLabel = "RATE",
+            description = "How often a node really fails, for the goal downtime. Default: 1/month.")
+    private String crashes;
+
+    @Option(
+            names = "--failover",
+            paramLabel = "DURATION",
+            description =
+                    "How long the service is down for a failover, for the goal downtime. Default:"
+                            + " 1s.")
+    private String failover;
+
+    @Option(
             names = "--emit",
             paramLabel = "FILE",
             description = "Also writes the scenario with the best settings to this file.")
@@ -175,6 +198,12 @@ final class TuneCommand extends CellsCommand {
     @Override
     public Integer call() throws IOException {
         var scenario = scenario();
+        var stated = scenario.tune().orElse(Tuning.NONE);
+        if (goals.isEmpty() && minimised.isEmpty()) {
+            goals = stated.goals();
+            minimised = stated.minimise();
+        }
+        vary = vary.isEmpty() ? stated.vary() : vary;
         boolean statesBeliefs = scenario.entities().filter(Entities::statesBeliefs).isPresent();
         var defaults =
                 switch (MetricScope.of(scenario)) {
@@ -183,19 +212,37 @@ final class TuneCommand extends CellsCommand {
                     case PROGRAMS -> PROGRAM_DEFAULTS;
                 };
         boolean ofPrograms = defaults.withoutVary().isPresent();
-        int seeds = Objects.requireNonNullElse(repeat, defaults.seedsPerCell());
-        int freshSeeds = Objects.requireNonNullElse(confirm, defaults.confirmationSeeds());
+        boolean runsPrograms = MetricScope.of(scenario) == MetricScope.PROGRAMS;
+        var question =
+                UsageException.wrapInvalidArgument(() ->
+                        new TuningQuestion(
+                                scenario, goals, minimised, prices(stated), this::printNote));
+        var reached = question.goals();
+        int searchSeeds = Math.max(1, Objects.requireNonNullElse(repeat, defaults.seedsPerCell()));
+        var answer =
+                UsageException.wrapInvalidArgument(() ->
+                        question.answer(
+                                runsPrograms || !maximised.isEmpty() ? List.of() : vary,
+                                this::grid,
+                                forecasts,
+                                searchSeeds));
+        int seeds =
+                Objects.requireNonNullElse(
+                        repeat, answer.isPresent() ? CHECKING_SEEDS : defaults.seedsPerCell());
+        int freshSeeds =
+                Objects.requireNonNullElse(
+                        confirm,
+                        answer.isPresent() ? CHECKING_SEEDS : defaults.confirmationSeeds());
         UsageException.requireAtLeast(2, "--confirm", freshSeeds);
-
-        var reached =
-                UsageException.wrapInvalidArgument(
-                        () -> goals.stream().map(TuningGoal::parse).toList());
+        if (answer.isPresent()) {
+            vary = List.of(answer.get().axis());
+            minimised = List.of(answer.get().goal().metric().key());
+        }
         if (ofPrograms && vary.isEmpty()) {
             throw new UsageException(defaults.withoutVary().orElseThrow().apply(scenario));
         }
         var today = parseWithOverrides(Map.of());
         var system = new SystemAxes(today);
-        boolean runsPrograms = MetricScope.of(scenario) == MetricScope.PROGRAMS;
         var derived =
                 runsPrograms && seeds > 0
                         ? deriveTimeoutCandidates(seeds)
@@ -205,7 +252,7 @@ final class TuneCommand extends CellsCommand {
                         .map(it ->
                                 runsPrograms || it.contains("=")
                                         ? withDerivedValues(it, derived)
-                                        : withShortestValues(it, today, reached, seeds))
+                                        : withShortestValues(it, reached, searchSeeds))
                         .toList();
         var axes =
                 system.toSystemAxes(
@@ -247,7 +294,8 @@ final class TuneCommand extends CellsCommand {
                         confirming,
                         thorough,
                         ofPrograms && !statesBeliefs,
-                        derived);
+                        derived,
+                        answer);
         var plan =
                 RecordCopier.in(
                         asked,
@@ -255,6 +303,10 @@ final class TuneCommand extends CellsCommand {
                         UsageException.wrapInvalidArgument(() ->
                                 MeasuredCells.withMeasuringThresholds(
                                         cells, scenario, asked.comparedMetrics())));
+        if ((crashes != null || failover != null) && !question.isOfDowntime()) {
+            throw new UsageException(
+                    "--crashes and --failover apply only to downtime; add --minimise downtime");
+        }
         if (emit != null) {
             OwnFile.checkReplaceable(emit);
         }
@@ -297,26 +349,22 @@ final class TuneCommand extends CellsCommand {
                 .orElse(varied);
     }
 
-    private String withShortestValues(
-            String path, ParsedScenario today, List<TuningGoal> reached, int seeds) {
-        var ofPreset = new SystemAxes(today).currentValues(List.of(Axis.parse(path + "=1s")));
-        var current =
-                ofPreset.getOrDefault(
-                        path, Axis.settingsByPath(today.scenario()).getOrDefault(path, ""));
-        // The defaults of an entity's keys are not written out. Any value can start the search.
-        var start = current.isEmpty() && path.startsWith("entities.") ? "1s" : current;
-        var search =
-                new ShortestTimeout(
-                        path,
-                        values -> parseWithOverrides(values).scenario(),
-                        reached,
-                        forecasts,
-                        Math.max(1, seeds));
-        return path
-                + "="
-                + String.join(
-                        ",",
-                        UsageException.wrapInvalidArgument(() -> search.around(start)).values());
+    private TimeoutGrid grid(String path) {
+        return new TimeoutGrid(path, this::parseQuietly);
+    }
+
+    private TimeoutGoal.Downtime prices(Tuning stated) {
+        return new TimeoutGoal.Downtime(
+                RateBudget.parse(Objects.requireNonNullElse(crashes, stated.crashes())),
+                failover == null ? stated.failover() : Durations.parse(failover),
+                Double.POSITIVE_INFINITY);
+    }
+
+    private String withShortestValues(String path, List<TuningGoal> reached, int seeds) {
+        var values =
+                UsageException.wrapInvalidArgument(
+                        () -> new RunSearch(grid(path), reached, forecasts, seeds).values());
+        return path + "=" + String.join(",", values);
     }
 
     private List<TuningObjective> parseObjectives(List<String> toMinimise, List<String> settings) {

@@ -123,7 +123,7 @@ record BucketRows(MeasuredTable table, int lower, int upper, int count) {
                                 .allMatch(it -> it.count() == Math.rint(it.count()));
         var distribution = merged.toPercentiles(file, areCounts);
         ColumnNames.noteIgnored(table.names(), used, file::note);
-        return LatencySeries.ofRequests("CSV of buckets", distribution);
+        return LatencySeries.ofRequests("CSV of buckets", distribution).unnamed();
     }
 
     private List<Bucket> parse(List<Row> rows, TimeColumn from, TimeColumn to) {

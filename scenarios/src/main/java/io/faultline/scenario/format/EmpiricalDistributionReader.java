@@ -10,12 +10,16 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
@@ -54,6 +58,14 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
 
     /// A histogram may count billions of values, which would make no comparison sharper.
     private static final long MAX_SAMPLES = 10_000_000;
+
+    /// A smaller file is read in a few milliseconds.
+    private static final int LARGE_BYTES = 200_000;
+
+    /// By their path, size, time and options; never iterated.
+    private static final Map<List<?>, Reading> LARGE_FILES = new ConcurrentHashMap<>();
+
+    private record Reading(LatencySeries series, List<String> notes) {}
 
     /// Whether a value is a distribution in a file.
     static boolean refersToFile(Yaml node) {
@@ -126,14 +138,45 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
             return Optional.empty();
         }
         try {
-            var file = new LatencyFile(dataFiles, input.get(), options);
-            var series = seriesIn(file);
-            file.note(series.summary());
-            return Optional.of(series);
+            var path = Path.of(input.get().name()).toAbsolutePath();
+            var reading =
+                    path.toFile().length() < LARGE_BYTES
+                            ? read(input.get(), options, dataFiles.noteListener())
+                            : readOnce(path, input.get(), options);
+            return Optional.of(reading);
         } catch (IllegalArgumentException | UncheckedIOException e) {
             problems.add(named, input.get().name() + ": " + e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private LatencySeries read(
+            TextStream input, Map<String, String> options, Consumer<String> notes) {
+        var file =
+                new LatencyFile(
+                        new DataFiles(dataFiles.directory(), problems, notes), input, options);
+        var series = seriesIn(file);
+        file.note(series.summary());
+        return series;
+    }
+
+    /// A tuning parses its scenario for every value.
+    private LatencySeries readOnce(Path path, TextStream input, Map<String, String> options) {
+        var rest = new TreeMap<>(options);
+        rest.remove("file");
+        var reading =
+                LARGE_FILES.computeIfAbsent(
+                        List.of(
+                                path.normalize(),
+                                path.toFile().length(),
+                                path.toFile().lastModified(),
+                                rest),
+                        _ -> {
+                            var notes = new ArrayList<String>();
+                            return new Reading(read(input, options, notes::add), notes);
+                        });
+        reading.notes.forEach(dataFiles.noteListener());
+        return reading.series;
     }
 
     /// The times in a file, in nanoseconds, in ascending order.
@@ -244,13 +287,13 @@ public record EmpiricalDistributionReader(DataFiles dataFiles, Problems problems
     private static LatencySeries readAnyFormat(LatencyFile file) {
         var beginning = file.beginning();
         if (IntervalLog.isIntervalLog(file)) {
-            return new IntervalLog(file).read();
+            return new IntervalLog(file).read().unnamed();
         }
         for (var format : FORMATS) {
             if (format.recognises(beginning)) {
                 return format.read(file);
             }
         }
-        return new CsvLatencyReader(file).read();
+        return new CsvLatencyReader(file).read().unnamed();
     }
 }

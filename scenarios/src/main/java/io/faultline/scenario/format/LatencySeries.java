@@ -4,6 +4,7 @@ import io.faultline.kernel.random.Distribution;
 import io.faultline.kernel.random.Empirical;
 import io.faultline.kernel.random.Histogram;
 import io.faultline.kernel.random.Percentiles;
+import io.faultline.model.RecordCopier;
 import io.faultline.report.text.Quantity;
 
 import java.time.Duration;
@@ -54,7 +55,10 @@ public record LatencySeries(
 
     /// What took that long.
     public enum Subject {
-        /// A request, or anything that the file does not name.
+        /// Anything that the file does not name.
+        UNNAMED,
+
+        /// A request.
         REQUEST,
         /// A round trip on the network.
         MESSAGE,
@@ -71,6 +75,11 @@ public record LatencySeries(
 
     static LatencySeries ofRequests(String format, Percentiles stated, Optional<Duration> span) {
         return new LatencySeries(format, Subject.REQUEST, stated, stated.count(), span);
+    }
+
+    /// For formats that can hold any durations.
+    LatencySeries unnamed() {
+        return RecordCopier.in(this, "subject", Subject.UNNAMED);
     }
 
     LatencySeries withRate(OptionalDouble rate) {

@@ -83,7 +83,7 @@ record PercentileColumns(MeasuredTable table, Map<Integer, PercentileName> colum
                                 .orUnitOf(withUnit)
                                 .nanosIfNumber(series.row());
         var distribution = PercentileList.toDistribution(file, points, count, mean);
-        return LatencySeries.ofRequests("CSV of percentiles", distribution);
+        return LatencySeries.ofRequests("CSV of percentiles", distribution).unnamed();
     }
 
     private long count(Row row) {

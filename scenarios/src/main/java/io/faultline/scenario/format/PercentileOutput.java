@@ -34,7 +34,7 @@ final class PercentileOutput implements LatencyFormat {
         var distribution =
                 PercentileCurve.merge(
                         chosen.stream().map(name -> byName.get(name).toPercentiles(unit)).toList());
-        return LatencySeries.ofRequests("HdrHistogram percentiles", distribution);
+        return LatencySeries.ofRequests("HdrHistogram percentiles", distribution).unnamed();
     }
 
     private static boolean isCsvHeader(List<String> cells) {

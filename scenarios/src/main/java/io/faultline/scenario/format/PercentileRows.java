@@ -82,7 +82,9 @@ record PercentileRows(MeasuredTable table, int column) {
                         .orElse(0L);
         var mean = named(MEAN, statistics).map(times::nanosIfNumber).orElse(OptionalDouble.empty());
         return LatencySeries.ofRequests(
-                "CSV of percentiles", PercentileList.toDistribution(file, points, values, mean));
+                        "CSV of percentiles",
+                        PercentileList.toDistribution(file, points, values, mean))
+                .unnamed();
     }
 
     private Optional<Row> named(Pattern name, List<Row> statistics) {

@@ -57,7 +57,12 @@ record PrometheusName(String text) {
         }
         boolean isPause =
                 has("gc") && has("pause", "pauses") || text.equals("go_gc_duration_seconds");
-        return isPause ? Subject.PAUSE : Subject.REQUEST;
+        if (isPause) {
+            return Subject.PAUSE;
+        }
+        return has("request", "requests", "http", "grpc", "rpc")
+                ? Subject.REQUEST
+                : Subject.UNNAMED;
     }
 
     private boolean has(String... wanted) {

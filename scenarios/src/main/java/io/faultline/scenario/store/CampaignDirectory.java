@@ -61,7 +61,14 @@ public record CampaignDirectory(Path path, Kind kind) {
                 "samples.csv",
                 LatencyLog.NAME,
                 SweepPage.NAME),
-        TUNE(ResultFiles.TUNE, "plan.ndjson", "tune.json", "tuned.yaml", "tune.html");
+        TUNE(
+                ResultFiles.TUNE,
+                "plan.ndjson",
+                "tune.json",
+                "tuned.yaml",
+                "timeout.svg",
+                "timeout.png",
+                "tune.html");
 
         private final ResultFiles files;
         private final String planFile;

@@ -1,12 +1,12 @@
 package io.faultline.scenario.tune;
 
 import io.faultline.kernel.random.Constant;
-import io.faultline.kernel.random.RandomStreams;
 import io.faultline.model.Probability;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.Pause;
 import io.faultline.model.leadership.Election;
+import io.faultline.model.leadership.Lease;
 import io.faultline.report.belief.BeliefHistory;
 import io.faultline.report.metric.NeedlessFailovers;
 import io.faultline.report.timeline.RunTimeline;
@@ -36,8 +36,9 @@ final class FailoverProbe {
 
     private static final int PILOT_RUNS = 8;
     private static final int MIN_RUNS = 16;
-    private static final int MAX_RUNS = 160;
-    private static final long MAX_EVENTS = 400_000;
+    private static final int MAX_RUNS = 96;
+    private static final long MAX_EVENTS = 100_000;
+    private static final long GOLDEN_RATIO = 0x9E37_79B9_7F4A_7C15L;
     private static final int GROWTH = 3;
     private static final int BISECTIONS = 8;
     private static final long MIN_LENGTH = Duration.ofMillis(500).toNanos();
@@ -123,6 +124,9 @@ final class FailoverProbe {
         if (calm.protocol().leadership() instanceof Election election) {
             length = Math.max(length, (long) (1.5 * election.timeout().quantile(0.99)));
         }
+        if (calm.protocol().leadership() instanceof Lease lease) {
+            length = Math.max(length, 2 * lease.maxLeaderlessTime().toNanos());
+        }
         // A fault must outlast its failovers by far, or it might have further ones.
         for (long first = 1; ; first += MAX_RUNS) {
             var runs = new ArrayList<long[]>();
@@ -182,9 +186,8 @@ final class FailoverProbe {
 
     /// Their times from the start of the fault.
     private long[] failovers(long seed, long length) {
-        long start =
-                settling
-                        + (long) (settling * new RandomStreams(seed).stream("probe").nextUniform());
+        // Multiples of the golden ratio spread the starts evenly over the phases of a heartbeat.
+        long start = settling + (long) (settling * ((seed * GOLDEN_RATIO >>> 11) * 0x1p-53));
         var span = new Span(Duration.ofNanos(start), Duration.ofNanos(start + length));
         var phases =
                 new Phases(

@@ -74,10 +74,11 @@ record HoldoutValidation(
     /// Describes the first improvement: a goal that the current settings miss, a lower failure
     /// rate, or an objective.
     Optional<String> firstImprovement() {
-        var missedToday = goals.stream().filter(goal -> !goal.isMetBy(current)).toList();
+        var missedToday = goals.stream().filter(goal -> goal.isMissedBy(current)).toList();
         return Stream.of(
                         missedToday.stream()
-                                .flatMap(it -> it.budget().stream())
+                                .filter(it -> it.budget().isPresent())
+                                .flatMap(it -> TimeoutGoal.of(it).stream())
                                 .map(this::describeRates),
                         missedToday.stream()
                                 .map(TuningGoal::marginObjective)
@@ -106,12 +107,12 @@ record HoldoutValidation(
                 .findFirst();
     }
 
-    private String describeRates(RateBudget budget) {
-        return "needless failovers per %s %s → %s"
+    private String describeRates(TimeoutGoal goal) {
+        return "%s %s → %s"
                 .formatted(
-                        budget.period(),
-                        budget.format(current.failoverRate().value()),
-                        budget.format(best.failoverRate().value()));
+                        goal.unit(),
+                        goal.format(current.rate(goal.metric()).value()),
+                        goal.format(best.rate(goal.metric()).value()));
     }
 
     private Stream<String> describeIfNewlyMeasured(ComparedMetric figure) {

@@ -3,15 +3,18 @@ package io.faultline.scenario.tune;
 import io.faultline.model.detector.FailureDetector;
 import io.faultline.model.detector.HeartbeatTimeout;
 import io.faultline.model.detector.watch.Coordinator;
+import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.MessageLoss;
 import io.faultline.model.fault.Pause;
 import io.faultline.model.leadership.Election;
+import io.faultline.model.leadership.Lease;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.tune.FailoverProbe.Thresholds;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.DoubleFunction;
 import java.util.stream.IntStream;
 
 /// The failovers that heartbeats cause by being lost in a row. Losses are independent, so their
@@ -58,14 +61,17 @@ record LossBursts(Scenario scenario, double loss, long interval) {
         if (scenario.protocol().detector().isPresent()) {
             return scenario.protocol().detector().map(FailureDetector::heartbeat);
         }
-        return scenario.protocol().leadership() instanceof Election it
-                ? Optional.of(it.heartbeat())
-                : Optional.empty();
+        return switch (scenario.protocol().leadership()) {
+            case Election it -> Optional.of(it.heartbeat());
+            case Lease it -> Optional.of(it.renew());
+            default -> Optional.empty();
+        };
     }
 
     /// The rate per day, if one monitor applies a fixed timeout.
     Optional<Estimate> exactRate() {
-        if (scenario.protocol().leadership() instanceof Election) {
+        if (scenario.protocol().leadership() instanceof Election
+                || scenario.protocol().detector().isEmpty()) {
             return Optional.empty();
         }
         return switch (scenario.protocol().detector().orElseThrow()) {
@@ -124,18 +130,18 @@ record LossBursts(Scenario scenario, double loss, long interval) {
     /// The share of a source's silences that exceed a threshold together with the losses just
     /// before and after them. After a pause, a node sends all overdue heartbeats at once, so
     /// further losses count only in the upper bound.
-    Estimate survival(SilenceSource source, long threshold) {
+    Estimate survival(Fault fault, DoubleFunction<Estimate> longer, double threshold) {
         var before = Estimate.ZERO;
         var bothSides = Estimate.ZERO;
         double weight = 1 - loss;
         for (int lost = 0; lost * interval < threshold && weight > NEGLIGIBLE; lost++) {
-            var share = source.survival(threshold - lost * interval);
+            var share = longer.apply(threshold - lost * interval);
             before = before.plus(share.times(weight));
             bothSides = bothSides.plus(share.times((lost + 1) * weight * (1 - loss)));
             weight *= loss;
         }
-        return source.fault() instanceof Pause
-                ? before.atLeast(new Estimate(0, 0, bothSides.bound(), bothSides.high()))
+        return fault instanceof Pause
+                ? before.atLeast(new Estimate(0, 0, bothSides.high()))
                 : bothSides;
     }
 }

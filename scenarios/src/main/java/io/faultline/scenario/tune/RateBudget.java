@@ -4,13 +4,21 @@ import io.faultline.report.text.Quantity;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 
-/// How many needless failovers may happen, and the period in which a user counts them.
+/// How often something may happen, and the period in which a user counts them.
 public record RateBudget(double count, String period) {
 
+    static final double DAYS_PER_YEAR = 365.25;
+
     private static final SequencedMap<String, Double> DAYS = days();
+
+    /// One in each period, the strictest first.
+    static final List<RateBudget> USUAL =
+            DAYS.reversed().keySet().stream().map(it -> new RateBudget(1, it)).toList();
 
     /// The unit of rates without a budget.
     static final RateBudget DAILY = new RateBudget(1, "day");
@@ -23,8 +31,8 @@ public record RateBudget(double count, String period) {
         days.put("hour", 1.0 / 24);
         days.put("day", 1.0);
         days.put("week", 7.0);
-        days.put("month", 365.25 / 12);
-        days.put("year", 365.25);
+        days.put("month", DAYS_PER_YEAR / 12);
+        days.put("year", DAYS_PER_YEAR);
         return days;
     }
 
@@ -41,17 +49,34 @@ public record RateBudget(double count, String period) {
         }
     }
 
-    /// The least budget of one failover that allows a rate, or else one per hour.
-    public static RateBudget strictestFor(double perDay) {
-        for (var period : DAYS.reversed().entrySet()) {
-            if (perDay * period.getValue() <= 1) {
-                return new RateBudget(1, period.getKey());
-            }
+    /// As in `4/year`.
+    public static RateBudget parse(String text) {
+        var parts = text.split("/", 2);
+        if (parts.length < 2 || !parts[0].strip().matches("\\d+(\\.\\d+)?")) {
+            throw new IllegalArgumentException(
+                    "a rate is a number and a period, as in 4/year; got '%s'".formatted(text));
         }
-        return new RateBudget(1, DAYS.firstEntry().getKey());
+        return new RateBudget(Double.parseDouble(parts[0]), parts[1].strip());
     }
 
-    double perDay() {
+    /// The strictest with two digits that allows a rate, but at least one a year.
+    static RateBudget allowing(double perDay) {
+        var period =
+                USUAL.stream()
+                        .map(RateBudget::period)
+                        .filter(it -> perDay * DAYS.get(it) < 100)
+                        .findFirst()
+                        .orElse("hour");
+        return new RateBudget(
+                Math.max(
+                        1,
+                        BigDecimal.valueOf(perDay * DAYS.get(period))
+                                .round(new MathContext(2, RoundingMode.UP))
+                                .doubleValue()),
+                period);
+    }
+
+    public double perDay() {
         return count / DAYS.get(period);
     }
 
@@ -70,12 +95,8 @@ public record RateBudget(double count, String period) {
                         : Quantity.count(rounded.longValue()));
     }
 
-    String formatInterval(Estimate rate) {
-        if (format(rate.low()).equals(format(rate.high()))) {
-            return "";
-        }
-        return rate.low() < 1 / LONGEST
-                ? "at most " + format(rate.high())
-                : format(rate.low()) + " to " + format(rate.high());
+    @Override
+    public String toString() {
+        return BigDecimal.valueOf(count).stripTrailingZeros().toPlainString() + "/" + period;
     }
 }

@@ -22,8 +22,6 @@ import io.faultline.scenario.Every;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Renewal;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.format.MeasuredTail;
-import io.faultline.scenario.format.Shares;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,9 +32,7 @@ import java.util.Optional;
 ///
 /// @param noun what users call one of them
 /// @param fault has the same effect as one of them
-/// @param tail present if the lengths were measured
-record SilenceSource(
-        String noun, Fault fault, double perDay, Distribution length, Optional<MeasuredTail> tail) {
+record SilenceSource(String noun, Fault fault, double perDay, Distribution length) {
 
     static final double NANOS_PER_DAY = 86_400e9;
 
@@ -44,17 +40,6 @@ record SilenceSource(
 
     private static final Pause LEADER_PAUSE =
             new Pause(RecordCopier.in(Selector.NOBODY, "role", Optional.of(Role.COORDINATOR)));
-
-    private static final double ERROR = 0.025;
-
-    /// A quantile cannot resolve a smaller share.
-    private static final double LEAST_SHARE = 1e-15;
-
-    private static final int BISECTIONS = 24;
-
-    private SilenceSource(String noun, Fault fault, double perDay, Distribution length) {
-        this(noun, fault, perDay, length, MeasuredTail.of(length));
-    }
 
     static List<SilenceSource> in(Scenario scenario) {
         var sources = new ArrayList<SilenceSource>();
@@ -144,9 +129,5 @@ record SilenceSource(
                 || fault instanceof Wipe
                 || fault instanceof Restart
                 || fault instanceof DomainOutage;
-    }
-
-    Estimate survival(double nanos) {
-        return Estimate.exactly(Shares.above(length, nanos));
     }
 }

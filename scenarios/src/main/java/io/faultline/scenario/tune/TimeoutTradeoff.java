@@ -120,14 +120,20 @@ record TimeoutTradeoff(TuningReport report, Tuner tuner, List<TuningCandidate> c
                 : Histogram.NONE;
     }
 
-    private RateBudget unit() {
-        return tuner.plan().budget().orElse(RateBudget.DAILY);
+    private TimeoutGoal.Rate unit() {
+        return tuner.plan()
+                .budget()
+                .orElse(new TimeoutGoal.Rate(Metrics.NEEDLESS_FAILOVERS, RateBudget.DAILY));
+    }
+
+    Estimate rateOf(TuningCandidate candidate) {
+        return tuner.allRuns(candidate).rate(unit().metric());
     }
 
     /// The headings of the columns that it adds to the table of candidates.
     List<String> columns() {
         var columns =
-                new ArrayList<>(List.of("needless failovers/" + unit().period(), "95 % interval"));
+                new ArrayList<>(List.of(unit().unit().replace(" per ", "/"), "95 % interval"));
         if (!tuner.plan().comparedMetrics().contains(DETECTION)) {
             columns.add("detection");
         }
@@ -135,11 +141,11 @@ record TimeoutTradeoff(TuningReport report, Tuner tuner, List<TuningCandidate> c
     }
 
     List<String> cells(TuningCandidate candidate) {
-        var rate = tuner.allRuns(candidate).failoverRate();
+        var rate = rateOf(candidate);
         var cells =
                 List.of(
                         unit().format(rate.value()),
-                        unit().formatInterval(rate),
+                        rate.formatInterval(unit()::format),
                         TuningReport.written(DETECTION, detection(candidate)));
         return cells.subList(0, columns().size());
     }
@@ -150,7 +156,9 @@ record TimeoutTradeoff(TuningReport report, Tuner tuner, List<TuningCandidate> c
         boolean isAsked = tuner.plan().comparedMetrics().contains(DETECTION);
         return isAsked && measured.isPresent()
                 ? measured
-                : candidate.forecast().detection().stream().asDoubleStream().findFirst();
+                : candidate.forecast(unit().metric()).detection().stream()
+                        .asDoubleStream()
+                        .findFirst();
     }
 
     void write(Histogram histogram, Html html) {
@@ -166,10 +174,10 @@ record TimeoutTradeoff(TuningReport report, Tuner tuner, List<TuningCandidate> c
     }
 
     private void writeRates(Html html) {
-        var unit = unit();
+        var unit = unit().budget();
         var points = new ArrayList<RateCurve.Point>();
         for (var candidate : candidates) {
-            var rate = tuner.allRuns(candidate).failoverRate();
+            var rate = rateOf(candidate);
             points.add(
                     new RateCurve.Point(
                             candidate.cell().values().firstEntry().getValue(),
@@ -178,25 +186,15 @@ record TimeoutTradeoff(TuningReport report, Tuner tuner, List<TuningCandidate> c
                             unit.inPeriod(rate.high()),
                             report.chartRole(candidate)));
         }
-        var endOfData =
-                shown().forecast().limits().stream()
-                        .mapToDouble(it -> unit.inPeriod(it.perDay()))
-                        .max();
-        var title = "Needless failovers per " + unit.period();
+        var title = Html.capitalise(unit().unit());
         var curve =
                 new RateCurve(
                         title,
                         points,
-                        tuner.plan().budget().stream().mapToDouble(RateBudget::count).findFirst(),
-                        endOfData);
-        SettingCurves.writeFigure(
-                title,
-                "Failovers of live nodes, with their 95 % intervals."
-                        + (endOfData.isPresent()
-                                ? " Below the end of the data, the rate rests on an assumed tail."
-                                : ""),
-                curve.toSvg(),
-                html);
+                        tuner.plan().budget().stream()
+                                .mapToDouble(it -> it.budget().count())
+                                .findFirst());
+        SettingCurves.writeFigure(title, "With their 95 % intervals.", curve.toSvg(), html);
     }
 
     private void writeDetection(Html html) {

@@ -77,6 +77,7 @@ public final class Tuner implements Planner {
     /// @param thorough whether pruning is disabled
     /// @param ofPrograms whether the system consists of real programs
     /// @param derived the timeouts whose values come from measured latencies
+    /// @param answer present if a forecast has chosen one timeout
     public record Plan(
             ParameterSweep.Plan cells,
             List<TuningGoal> goals,
@@ -84,7 +85,8 @@ public final class Tuner implements Planner {
             Seeds confirming,
             boolean thorough,
             boolean ofPrograms,
-            List<TimeoutCandidates> derived) {
+            List<TimeoutCandidates> derived,
+            Optional<TimeoutAnswer> answer) {
 
         public Plan {
             goals = List.copyOf(goals);
@@ -103,8 +105,12 @@ public final class Tuner implements Planner {
         }
 
         /// The rate that a goal allows, if one does.
-        Optional<RateBudget> budget() {
-            return goals.stream().flatMap(it -> it.budget().stream()).findFirst();
+        Optional<TimeoutGoal.Rate> budget() {
+            return goals.stream()
+                    .filter(it -> it.budget().isPresent())
+                    .findFirst()
+                    .flatMap(TimeoutGoal::of)
+                    .map(TimeoutGoal.Rate.class::cast);
         }
 
         /// The maximum number of runs.
@@ -146,7 +152,9 @@ public final class Tuner implements Planner {
                 plan.cells().cells().stream().map(cell -> createCandidate(cell, all)).toList();
         if (plan.budget().isPresent()) {
             // The campaign asks for them while it holds its lock.
-            candidates.stream().filter(it -> !it.isPruned()).forEach(TuningCandidate::forecast);
+            candidates.stream()
+                    .filter(it -> !it.isPruned())
+                    .forEach(it -> it.forecast(plan.budget().get().metric()));
         }
         this.seeds = plan.cells().seeds().stream().toList();
     }
@@ -430,6 +438,11 @@ public final class Tuner implements Planner {
 
     ParetoSelection choice() {
         return choice;
+    }
+
+    /// Overrules the race, whose runs only check a [TimeoutAnswer].
+    void choose(Optional<TuningCandidate> advised) {
+        choice = new ParetoSelection(choice.meetingGoals(), choice.paretoFront(), advised);
     }
 
     /// The sensitivity of the metrics to each setting, from the first stage.

@@ -2,6 +2,7 @@ package io.faultline.scenario.tune;
 
 import io.faultline.model.Kind;
 import io.faultline.report.metric.Measurement;
+import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.metric.Tally;
@@ -65,6 +66,14 @@ final class TuningCandidate {
         this.plannedRuns = plannedRuns;
     }
 
+    /// For runs outside a campaign.
+    static TuningCandidate of(
+            Scenario scenario, List<String> metricNames, int plannedRuns, Forecasts forecasts) {
+        var candidate = new TuningCandidate(null, metricNames, plannedRuns, forecasts);
+        candidate.scenario = scenario;
+        return candidate;
+    }
+
     Cell cell() {
         return cell;
     }
@@ -76,16 +85,14 @@ final class TuningCandidate {
         return scenario;
     }
 
-    FailoverForecast forecast() {
-        return forecasts.of(scenario());
+    Forecast forecast(Metric metric) {
+        return forecasts.of(scenario(), metric);
     }
 
-    /// The needless failovers per day of chaos.
-    Estimate failoverRate() {
-        return forecast()
-                .with(
-                        valuesPerRun(TimeoutTradeoff.NEEDLESS_FAILOVERS),
-                        scenario().phases().chaos());
+    /// The needless failovers or broken rounds per day of chaos.
+    Estimate rate(Metric metric) {
+        return forecast(metric)
+                .with(valuesPerRun(new ComparedMetric(metric.key())), scenario().phases().chaos());
     }
 
     /// @param measurements the run's measurements, by metric name

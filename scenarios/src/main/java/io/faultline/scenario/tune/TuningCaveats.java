@@ -39,6 +39,7 @@ record TuningCaveats(Tuner tuner) {
                 .ifPresent(sentences::add);
         otherViolations().ifPresent(sentences::add);
         best.ifPresent(it -> sentences.addAll(edges(it)));
+        best.flatMap(this::margin).ifPresent(sentences::add);
         return sentences;
     }
 
@@ -129,5 +130,30 @@ record TuningCaveats(Tuner tuner) {
                                         isSmallest ? "smallest" : "largest",
                                         isSmallest ? "smaller" : "larger"))
                 : Optional.empty();
+    }
+
+    /// A timeout that is shorter by a third stands for a service that is slower by half.
+    private Optional<String> margin(TuningCandidate best) {
+        var goal = tuner.plan().goals().stream().filter(it -> it.budget().isEmpty()).findFirst();
+        var values = best.cell().values();
+        if (goal.isEmpty() || values.size() != 1) {
+            return Optional.empty();
+        }
+        var shorter =
+                TimeoutGrid.text(
+                        TimeoutGrid.roundUp(
+                                Axis.magnitudeForSorting(values.firstEntry().getValue()).orElse(0)
+                                        / TimeoutAnswer.SLOWDOWN));
+        return tuner.candidates().stream()
+                .filter(it ->
+                        it != best && it.runs() > 0 && it.cell().values().containsValue(shorter))
+                .findFirst()
+                .map(it ->
+                        "margin: with two thirds of it, as if everything were slower by half, %s is %s"
+                                .formatted(
+                                        goal.get().metric(),
+                                        TuningReport.written(
+                                                goal.get().metric(),
+                                                tuner.allRuns(it).value(goal.get().metric()))));
     }
 }

@@ -3,6 +3,7 @@ package io.faultline.scenario.tune;
 import io.faultline.report.metric.Metrics;
 import io.faultline.report.metric.Most;
 import io.faultline.report.metric.ProgramMetrics;
+import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.metric.Statistic.Percentile;
@@ -42,10 +43,11 @@ public record TuningGoal(Threshold threshold, Optional<RateBudget> budget) {
             return new TuningGoal(threshold, Optional.empty());
         }
         if (threshold.part().metric() != Metrics.NEEDLESS_FAILOVERS
+                        && threshold.part().metric() != Metrics.ROUNDS_BROKEN
                 || !threshold.part().isWhole()
                 || !isUpperBound(threshold)) {
             throw new IllegalArgumentException(
-                    "only needless.failovers takes a rate, after < or <=, as in 'needless.failovers<=1/year'; got '%s'"
+                    "only needless.failovers, rounds.broken and downtime take a rate, after < or <=, as in 'needless.failovers<=1/year'; got '%s'"
                             .formatted(text));
         }
         return new TuningGoal(
@@ -74,14 +76,38 @@ public record TuningGoal(Threshold threshold, Optional<RateBudget> budget) {
         return new TuningObjective(metric(), isLowerBound());
     }
 
-    /// Whether a candidate's pooled runs meet the goal; false if they measured nothing.
+    /// Whether a candidate's pooled runs meet the goal; false if they measured nothing. A rate
+    /// meets it with its whole interval, and so do failed requests, if there are any.
     boolean isMetBy(TuningCandidate trial) {
         if (budget.isPresent()) {
             return trial.value(metric()).isPresent()
-                    && trial.failoverRate().bound() <= budget.get().perDay();
+                    && trial.rate(threshold.part().metric()).high() <= budget.get().perDay();
         }
+        var errors = errorsOf(trial).filter(it -> it.hits() > 0);
+        return errors.isPresent()
+                ? isMetBy(Confidence.ofShare(errors.get().hits(), errors.get().of()).high())
+                : isMetByValue(trial);
+    }
+
+    private boolean isMetByValue(TuningCandidate trial) {
         var value = trial.value(metric());
         return value.isPresent() && isMetBy(value.getAsDouble());
+    }
+
+    /// Whether a candidate is known to miss the goal. A rate misses it with its whole interval.
+    boolean isMissedBy(TuningCandidate trial) {
+        return budget.isPresent()
+                ? trial.rate(threshold.part().metric()).low() > budget.get().perDay()
+                : !isMetByValue(trial);
+    }
+
+    /// The requests of a candidate, if the goal allows a share of them to fail.
+    Optional<Ratio> errorsOf(TuningCandidate trial) {
+        return boundsErrorRate()
+                        && trial.pooledMeasurement(metric()).orElse(null) instanceof Ratio errors
+                        && !errors.isEmpty()
+                ? Optional.of(errors)
+                : Optional.empty();
     }
 
     boolean isMetBy(double value) {
@@ -94,13 +120,13 @@ public record TuningGoal(Threshold threshold, Optional<RateBudget> budget) {
     /// @param all the total number of planned runs
     boolean isUnlikelyToBeMet(TuningCandidate trial, int all) {
         if (budget.isPresent()) {
-            return trial.forecast().rate().bound() > budget.get().perDay();
+            return trial.forecast(threshold.part().metric()).rate().high() > budget.get().perDay();
         }
         if (!isLowerBound()
                 && trial.pooledMeasurement(metric()).orElse(null) instanceof Tally sum) {
             return sum.count() > threshold.bound() * all; // A count can only grow.
         }
-        return !isMetBy(trial)
+        return !isMetByValue(trial)
                 && switch (threshold.statistic()) {
                     case Percentile(double percent) -> isUnlikelyToBeMet(trial, percent / 100);
                     case Statistic.Plain.MAX -> isUnlikelyToBeMet(trial, 1.0);

@@ -6,6 +6,7 @@ import io.faultline.report.chart.CdfChart;
 import io.faultline.report.chart.ParetoChart;
 import io.faultline.report.chart.ParetoChart.Point;
 import io.faultline.report.chart.ParetoChart.Side;
+import io.faultline.report.chart.SilenceHistogram;
 import io.faultline.report.html.Html;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.compare.ComparedMetric;
@@ -49,6 +50,21 @@ record TuningPage(
 
     private void writeBody(Html html) {
         writeBanner(html);
+        if (report.wording().isPresent()) {
+            report.picture().ifPresent(it -> it.write(html));
+            if (!report.silences().silences().isEmpty()) {
+                new SilenceHistogram(report.silences().silences(), report.silences().timeouts())
+                        .write(html);
+            }
+            new TimeoutPage(report.wording().get()).write(html);
+            selection()
+                    .chosen()
+                    .ifPresent(_ ->
+                            html.appendRaw(
+                                    "<p class=\"note\">The scenario with this value is <a"
+                                            + " href=\"tuned.yaml\">tuned.yaml</a>.</p>\n"));
+            return;
+        }
         var facts = new LinkedHashMap<String, String>();
         facts.put("Goal", plan().goals().isEmpty() ? "none" : joinNames(plan().goals()));
         facts.put("Costs", joinNames(plan().costs()));
@@ -74,8 +90,10 @@ record TuningPage(
         if (curves.hasCurves()) {
             curves.write(html);
         }
-        validation.ifPresent(it -> validation(it, html));
-        if (!curves.hasCurves()) {
+        // Runs are too short to count a budget's failovers, so their comparison says nothing.
+        boolean isOfBudget = plan().budget().isPresent() && report.decidingMetrics().size() == 1;
+        validation.filter(_ -> !isOfBudget).ifPresent(it -> validation(it, html));
+        if (!curves.hasCurves() && !isOfBudget) {
             writeTradeoffs(html);
         }
         if (!tuner.sensitivities().hasNothingToCompare()) {
@@ -95,6 +113,9 @@ record TuningPage(
         counts.put("tried", report.triedCount());
         counts.put("pruned early", report.prunedCount());
         counts.put("meet the goal", (long) selection().meetingGoals().size());
+        if (plan().answer().isPresent()) {
+            counts.clear();
+        }
         if (progressText.isPresent()) {
             Banner.inProgress("tune", plan().cells().name(), progressText.get())
                     .write(counts, html);
@@ -145,7 +166,7 @@ record TuningPage(
                         plan().goals().stream()
                                 .filter(goal -> goal.metric().equals(figure))
                                 .anyMatch(goal -> !goal.isMetBy(tuner.shownRuns(trial)));
-                var value = TuningReport.written(figure, tuner.shownRuns(trial).value(figure));
+                var value = report.written(figure, tuner.shownRuns(trial));
                 html.appendCell(isMissed ? "no" : "h-1", value);
             }
         });

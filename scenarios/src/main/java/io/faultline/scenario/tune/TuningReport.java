@@ -2,8 +2,10 @@ package io.faultline.scenario.tune;
 
 import io.faultline.report.Conclusion;
 import io.faultline.report.chart.ParetoChart.Role;
+import io.faultline.report.chart.TailChart;
 import io.faultline.report.chart.ValueUnit;
 import io.faultline.report.json.JsonObject;
+import io.faultline.report.metric.Metrics;
 import io.faultline.report.metric.Ratio;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Source;
@@ -53,6 +55,7 @@ public final class TuningReport {
     private final OutsideEvents outsideEvents;
     private final ParetoSelection selection;
     private final Optional<HoldoutValidation> validation;
+    private final Optional<TimeoutAnswer> answer;
     private TimeoutTradeoff.Histogram silences = TimeoutTradeoff.Histogram.NONE;
 
     /// @param tuner the candidates and their runs
@@ -74,9 +77,13 @@ public final class TuningReport {
         this.sweepPlan = sweepPlan;
         this.isComplete = isComplete;
         this.faultlineVersion = faultlineVersion;
+        this.answer =
+                plan.answer().filter(_ -> isComplete).map(it -> TimeoutCheck.apply(it, tuner));
+        answer.ifPresent(
+                it -> tuner.choose(it.advised().map(_ -> TimeoutCheck.candidateOf(it, tuner))));
         this.selection = tuner.choice();
         this.validation =
-                isComplete && !tuner.holdoutCandidates().isEmpty()
+                isComplete && answer.isEmpty() && !tuner.holdoutCandidates().isEmpty()
                         ? Optional.of(
                                 HoldoutValidation.of(
                                         tuner.holdoutCandidates().getFirst(),
@@ -87,9 +94,17 @@ public final class TuningReport {
 
     /// Reruns the best settings for the histogram of silences, if the report has one.
     public void measureSilences(LocalEngine engine) {
-        if (isComplete) {
+        if (isComplete && picture().isEmpty()) {
             timeoutTradeoff().ifPresent(it -> silences = it.measureSilences(engine));
         }
+    }
+
+    Optional<TimeoutWording> wording() {
+        return answer.map(TimeoutWording::new);
+    }
+
+    Optional<TailChart> picture() {
+        return answer.flatMap(TimeoutPicture::of);
     }
 
     TimeoutTradeoff.Histogram silences() {
@@ -119,6 +134,12 @@ public final class TuningReport {
 
     /// The bounds of the goals and the caveats, each without a full stop.
     List<String> qualifications() {
+        if (answer.isPresent()) {
+            return new TimeoutWording(answer.get())
+                    .facts().entrySet().stream()
+                            .map(it -> it.getKey() + ": " + it.getValue())
+                            .toList();
+        }
         return isComplete
                 ? Stream.concat(
                                 // A caveat gives the interval of the pooled error rate.
@@ -151,6 +172,12 @@ public final class TuningReport {
         if (!isComplete) {
             return Verdict.INTERRUPTED;
         }
+        if (answer.isPresent()) {
+            return answer.get().verdict();
+        }
+        if (doubt().isPresent()) {
+            return Verdict.UNSURE;
+        }
         if (selection.chosen().isEmpty()) {
             return missingDataReason().isPresent() ? Verdict.UNSURE : Verdict.UNREACHED;
         }
@@ -158,6 +185,25 @@ public final class TuningReport {
             return Verdict.UNSURE;
         }
         return validation.map(HoldoutValidation::verdict).orElse(Verdict.TODAY);
+    }
+
+    /// Why the best settings, or else any, are not known to meet a goal that they may meet. The
+    /// current ones stay if the best are not known to be needed.
+    private Optional<String> doubt() {
+        var doubted =
+                selection
+                        .chosen()
+                        .map(best ->
+                                plan.budget().isPresent()
+                                        ? List.of(best, tuner.current())
+                                        : List.of(best))
+                        .orElseGet(this::measuredCandidates);
+        return doubted.stream()
+                .flatMap(it ->
+                        plan.goals().stream()
+                                .flatMap(goal ->
+                                        RateCaveats.doubt(goal, tuner.allRuns(it)).stream()))
+                .findFirst();
     }
 
     /// A budget of failovers is forecast, but other goals know only the faults of the runs.
@@ -265,6 +311,10 @@ public final class TuningReport {
         if (tunedScenario().isPresent()) {
             folder.write("tuned.yaml", tunedScenario().get());
         }
+        if (picture().orElse(null) instanceof TailChart chart) {
+            folder.write(TailChart.SVG_FILE, chart.toSvgFile());
+            folder.write(TailChart.PNG_FILE, out -> out.write(chart.toPng()));
+        }
         folder.write(TuningPage.NAME, renderPage(Optional.empty()));
         folder.write(folder.resultsFile().getFileName().toString(), json());
     }
@@ -277,6 +327,9 @@ public final class TuningReport {
     }
 
     private String describeGoals() {
+        if (answer.isPresent()) {
+            return answer.get().goal().toString();
+        }
         return plan.goals().isEmpty()
                 ? "minimal "
                         + plan.costs().stream()
@@ -302,6 +355,9 @@ public final class TuningReport {
         if (reason.isPresent()) {
             return reason.get();
         }
+        if (answer.isPresent()) {
+            return new TimeoutWording(answer.get()).headline();
+        }
         return switch (verdict()) {
             case BETTER ->
                     "%s is significantly better than the current settings: %s"
@@ -325,6 +381,7 @@ public final class TuningReport {
                             .formatted(consideredClause());
             case UNSURE ->
                     untestedFault()
+                            .or(this::doubt)
                             .or(() -> validation.map(this::unconfirmedReason))
                             .or(this::missingDataReason)
                             .orElseThrow();
@@ -501,6 +558,10 @@ public final class TuningReport {
         lines.add(verdictName() + "  " + plan.cells().name() + ": " + verdictExplanation());
         qualifications().forEach(sentence -> lines.add("  " + sentence));
         lines.add("");
+        if (answer.isPresent()) {
+            lines.addAll(TextColumns.alignColumns(new TimeoutWording(answer.get()).table()));
+            return String.join("\n", lines) + "\n";
+        }
         lines.add(
                 "%s tried, %s pruned early%s"
                         .formatted(
@@ -628,12 +689,19 @@ public final class TuningReport {
                 .filter(it ->
                         plan.budget().isEmpty()
                                 || !listsAllCandidates()
-                                || !it.equals(TimeoutTradeoff.NEEDLESS_FAILOVERS))
+                                || !it.name().equals(plan.budget().get().metric().key()))
                 .toList();
     }
 
-    /// An error rate without an error is written as its upper bound.
-    private String written(ComparedMetric figure, TuningCandidate runs) {
+    /// A budget is written as its rate. An error rate without an error is written as its upper
+    /// bound.
+    String written(ComparedMetric figure, TuningCandidate runs) {
+        var budget = plan.budget().filter(it -> it.metric().key().equals(figure.name()));
+        if (budget.isPresent()) {
+            return budget.get().format(runs.rate(budget.get().metric()).value())
+                    + "/"
+                    + budget.get().budget().period();
+        }
         if (plan.goals().stream().anyMatch(it -> it.boundsErrorRate() && it.metric().equals(figure))
                 && runs.pooledMeasurement(figure).orElse(null) instanceof Ratio errors
                 && errors.hits() == 0
@@ -688,7 +756,12 @@ public final class TuningReport {
                 .with("replay", selection.chosen().map(it -> it.cell().replay()))
                 .with("comparison", differences.stream().map(this::json))
                 .with("goalBounds", goalBounds().stream().map(TuningReport::json))
-                .with("caveats", isComplete ? new TuningCaveats(tuner).sentences() : List.of())
+                .with(
+                        "caveats",
+                        answer.isPresent()
+                                ? qualifications()
+                                : isComplete ? new TuningCaveats(tuner).sentences() : List.of())
+                .with("timeout", answer.map(TimeoutAnswer::json))
                 .with("influence", tuner.sensitivities().json())
                 .with("front", selection.paretoFront().stream().map(it -> it.cell().number()))
                 .with("cells", tuner.candidates().stream().map(this::json))
@@ -732,8 +805,10 @@ public final class TuningReport {
                         .with("runs", trial.runs());
         if (isComplete
                 && trial.runs() > 0
-                && (plan.budget().isPresent() || timeoutTradeoff().isPresent())) {
-            var rate = tuner.allRuns(trial).failoverRate();
+                && plan.budget()
+                        .map(it -> it.metric() == Metrics.NEEDLESS_FAILOVERS)
+                        .orElseGet(() -> timeoutTradeoff().isPresent())) {
+            var rate = tuner.allRuns(trial).rate(Metrics.NEEDLESS_FAILOVERS);
             json.with(
                     "needlessFailoversPerDay",
                     new JsonObject()

@@ -53,8 +53,8 @@ class ManualPicturesTest {
                         "timeout.png",
                         "tune|chaos/long-pauses|--goal=needless.failovers<=1/year|--vary=failure",
                         "tune.html",
-                        "#timeout",
-                        "best 14s"),
+                        "figure.card",
+                        "proposed 14s"),
                 new Picture(
                         "goodput.png",
                         "run|" + EXAMPLES + "applications/overload/retry-storm.yaml",

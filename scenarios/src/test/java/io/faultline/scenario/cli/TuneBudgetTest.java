@@ -21,6 +21,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import javax.imageio.ImageIO;
+
 /// `init --from` and `tune` lead from a file of measurements to the shortest timeout that meets a
 /// budget.
 class TuneBudgetTest {
@@ -128,23 +130,34 @@ class TuneBudgetTest {
         var scenario = directory.resolve("timeouts.yaml");
 
         var init = run("init", scenario, "--from", write("gc.log", log));
-        var tuned = tune(scenario, "--goal=needless.failovers<=1/year", "--vary=timeout");
+        var proposed = tune(scenario);
+        var tuned = tune(scenario, "--goal=needless.failovers<=1/year");
 
-        assertThat(init.text)
-                .contains(
-                        "GC log, 1 000 values, median 62.98ms",
-                        "--goal 'needless.failovers<=1/year' --vary timeout");
+        assertThat(init.text).contains("GC log, 1 000 values, median 62.98ms");
+        assertThat(proposed.text).contains("TODAY  timeouts: keep timeout=10s");
         // Half a pause per second is 16 million a year, of which one exceeds 12.5 s.
         assertThat(tuned.text)
-                .containsPattern("BETTER  timeouts: timeout=1[3-7]s ")
                 .contains(
-                        "the budget lies beyond the data",
+                        "UNSURE  timeouts: keep timeout=10s",
                         "1 000 values, up to 630ms",
-                        "a Pareto tail of shape 3.0");
-        assertThat(tuned.exitCode).isZero();
+                        "a Pareto tail of shape 2.",
+                        "range: ",
+                        "measure: ");
+        assertThat(tuned.exitCode).isEqualTo(2);
+        var facts =
+                tuned.text
+                        .lines()
+                        .filter(it -> it.startsWith("  margin: "))
+                        .map(it -> it.substring("  margin: i".length()))
+                        .toList();
         assertThat(directory.resolve("out/tune.html"))
                 .content()
-                .contains("Needless failovers per year", "end of the data", "budget");
+                .contains("end of the data 630ms", "current 10s", facts.getFirst());
+        assertThat(directory.resolve("out/timeout.svg"))
+                .content()
+                .contains("end of the data 630ms");
+        assertThat(ImageIO.read(directory.resolve("out/timeout.png").toFile()).getWidth())
+                .isEqualTo(1840);
     }
 
     @ParameterizedTest
@@ -174,26 +187,79 @@ class TuneBudgetTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
     @Tag("extended")
-    void latenciesLeadToARequestTimeoutBeyondTheirMaximum() throws IOException {
-        var scenario = directory.resolve("requests.yaml");
+    @CsvSource({
+        "request, error.rate<0.5%",
+        "probe, needless.failovers<=",
+        "lease, needless.failovers<=",
+        "election, needless.failovers<=",
+        "barrier, rounds.broken<="
+    })
+    void eachQuestionIsAnsweredByABareTune(String question, String goal) throws IOException {
+        var scenario = directory.resolve("asked.yaml");
         var data =
                 lengths()
-                        .filter(it -> it < 250)
                         .mapToObj(it -> it + "\n")
                         .collect(Collectors.joining("", "latency_ms\n", ""));
 
-        var init = run("init", scenario, "--from", write("latencies.csv", data));
-        var tuned = tune(scenario, "--goal=error.rate<0.1%", "--vary=timeout");
+        run("init", scenario, "--for", question, "--from", write("latencies.csv", data));
+        var tuned = tune(scenario);
 
-        assertThat(init.text).contains("--goal 'error.rate<0.1%' --vary timeout");
+        assertThat(scenario).content().contains("assumed: your current");
         assertThat(tuned.text)
-                .containsPattern("BETTER  requests: timeout=[3-5][0-9]0ms ")
-                .contains(
-                        "workload.service is known from 992 values",
-                        "Pareto tail",
-                        "about 3 000 values");
+                .contains(goal, "margin: ")
+                .containsPattern("(BETTER|TODAY)  asked: ");
+        assertThat(tuned.exitCode).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "http_request | --like=kubernetes | a preset needs the stalls of a node",
+                "http_request | --for=election | but the file has the latencies of requests",
+                "wal_fsync | --like=patroni | --for lease needs the pauses of its holder",
+                "gc_pause | --for=barrier | but the file has the pauses of a process",
+                "http_request | --for=request | too few values"
+            })
+    void initRefusesDataThatCannotAnswerTheQuestion(String metric, String option, String message)
+            throws IOException {
+        var scenario = directory.resolve("asked.yaml");
+        var data =
+                Stream.of("0.1\"} 5", "1\"} 9", "+Inf\"} 9")
+                        .map(it -> metric + "_duration_seconds_bucket{le=\"" + it + "\n")
+                        .collect(Collectors.joining());
+
+        var init = run("init", scenario, option, "--from", write("metrics.txt", data));
+
+        assertThat(init.text).contains(message);
+        assertThat(init.exitCode).isEqualTo(64);
+        assertThat(scenario).doesNotExist();
+    }
+
+    @Test
+    @Tag("extended")
+    void aTimeoutThatIsTooLongIsShortened() throws IOException {
+        var scenario =
+                write(
+                        "gateway.yaml",
+                        """
+                        apiVersion: faultline/v2
+                        name: gateway
+                        entities:
+                          users: { class: faultline.Users, rate: 20/s, calls: gateway, timeout: 5s }
+                          gateway: { class: faultline.Service, workers: 10, serviceTime: 2ms, calls: region, timeout: 1m }
+                          region: { class: faultline.Service, replicas: 4, workers: 50, serviceTime: 100ms }
+                        phases: { chaos: 20s, quiet: 5s }
+                        faults: [{ at: 0s, for: 20s, slow-node: { nodes: [region1], factor: 200 } }]
+                        """);
+
+        var tuned = tune(scenario, "--goal=error.rate<30%", "--vary=entities.gateway.timeout");
+
+        assertThat(tuned.text)
+                .containsPattern("BETTER  gateway: entities.gateway.timeout=1\\d0ms ")
+                .contains("margin: ");
     }
 
     @Test
@@ -207,7 +273,7 @@ class TuneBudgetTest {
                         "--vary=failure");
 
         assertThat(tuned.text)
-                .contains("BETTER  lossy: failure=7s ", "needless failovers/year")
+                .contains("BETTER  lossy: failure=7s ", "needless failovers per year")
                 .doesNotContainPattern("s +0 ");
     }
 
@@ -253,7 +319,7 @@ class TuneBudgetTest {
                     """
                     --goal=needless.failovers<=1/decade | --vary=failure             | unknown period 'decade'; use one of hour, day
                     --goal=needless.failovers<=0/year   | --vary=failure             | no timeout rules out every failover
-                    --goal=false.failures<=1/year       | --vary=failure             | only needless.failovers takes a rate
+                    --goal=false.failures<=1/year       | --vary=failure             | rounds.broken and downtime take a rate
                     --goal=needless.failovers<=1/year   | --vary=topology.partitions | must name a timeout, but topology.partitions is '24'
                     --minimise=failure                  | --vary=failure=2s,3s       | depends on a goal; add one
                     --thorough                          | --vary=failure             | without values needs a --goal

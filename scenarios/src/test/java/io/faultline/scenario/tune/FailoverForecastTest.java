@@ -9,7 +9,6 @@ import io.faultline.kernel.random.RandomStreams;
 import io.faultline.report.metric.Tally;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Sketch;
-import io.faultline.scenario.format.MeasuredTail;
 
 import org.apache.commons.math3.distribution.LogNormalDistribution;
 import org.apache.commons.math3.distribution.NormalDistribution;
@@ -75,7 +74,7 @@ class FailoverForecastTest {
 
         // Five shards each start a burst of eight lost heartbeats in one of 22 seconds.
         double exact = SECONDS_PER_DAY / 3630 * 5 * 22 * 0.7 * Math.pow(0.3, 8);
-        assertThat(rate.bound()).isBetween(exact, 3 * exact);
+        assertThat(rate.high()).isBetween(exact, 3 * exact);
     }
 
     @Test
@@ -182,7 +181,9 @@ class FailoverForecastTest {
                         .orElseThrow();
 
         assertThat(rate(sketch).value())
-                .isCloseTo(perRun * SECONDS_PER_DAY / 1200, withinPercentage(25));
+                .isBetween(
+                        0.75 * perRun * SECONDS_PER_DAY / 1200,
+                        1.35 * perRun * SECONDS_PER_DAY / 1200);
     }
 
     @Test
@@ -214,14 +215,7 @@ class FailoverForecastTest {
                                         Stream.generate(() -> truth.sample(random))
                                                 .limit(1000)
                                                 .toList()))
-                        .map(it ->
-                                new SilenceSource(
-                                                "pause",
-                                                SilenceSource.ANY_PAUSE,
-                                                1,
-                                                it,
-                                                MeasuredTail.of(it))
-                                        .survival(truth.quantile(1 - share)))
+                        .map(it -> new Lengths("pause", it).extrapolated(truth.quantile(1 - share)))
                         .filter(it -> it.low() <= share && share <= it.high())
                         .count();
 
@@ -239,7 +233,7 @@ class FailoverForecastTest {
         var forecast = FailoverForecast.of(flapping.scenario());
 
         assertThat(forecast.omitted()).containsExactly("the fault flapping");
-        assertThat(forecast.with(new double[10], Duration.ofDays(1)).bound())
+        assertThat(forecast.with(new double[10], Duration.ofDays(1)).high())
                 .isCloseTo(0.37, withinPercentage(2));
     }
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 class HoldoutValidationTest {
@@ -43,7 +44,8 @@ class HoldoutValidationTest {
                         Seeds.from(100, RUN_COUNT),
                         false,
                         false,
-                        List.of());
+                        List.of(),
+                        Optional.empty());
         return HoldoutValidation.of(today, best, plan);
     }
 

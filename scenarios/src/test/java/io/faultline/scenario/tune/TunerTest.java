@@ -69,7 +69,8 @@ class TunerTest {
                                 Seeds.from(100, 2),
                                 thorough,
                                 false,
-                                List.of()),
+                                List.of(),
+                                Optional.empty()),
                         _ -> List.of(),
                         new Forecasts());
         long runs = 0;
