@@ -160,7 +160,7 @@ public final class PrivateWords {
                     keepIfUsed(tail(last, bits));
                 }
             }
-            last = next <= ' ' ? 0 : last << Byte.SIZE | next;
+            last = next <= ' ' ? 0 : last << Byte.SIZE | Character.toLowerCase(next);
             keepIfUsed(tail(last, Long.SIZE));
         }
     }
@@ -180,7 +180,7 @@ public final class PrivateWords {
         var pieces = LongStream.builder();
         long bytes = 0;
         for (byte next : text.getBytes(StandardCharsets.US_ASCII)) {
-            bytes = bytes << Byte.SIZE | next;
+            bytes = bytes << Byte.SIZE | Character.toLowerCase(next);
             for (int bits = MIN_BITS; bits <= Long.SIZE; bits += Byte.SIZE) {
                 pieces.add(tail(bytes, bits));
             }

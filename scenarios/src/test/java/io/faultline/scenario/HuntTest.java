@@ -83,6 +83,9 @@ class HuntTest {
     /// What this one expects is about the leader whom its own fault strikes.
     private static final String ABOUT_ITS_FAULT = "overlong-lease";
 
+    /// Its overload takes four crashed shards, and a majority must be left beside them.
+    private static final String NEEDS_NINE = "hot-heir";
+
     private static final long SHAKES = 20;
     private static final long SEEDS = 500;
 
@@ -114,7 +117,10 @@ class HuntTest {
                         .orElseThrow();
         assertThat(shrunk.scenario().faults()).hasSizeLessThanOrEqualTo(3);
         assertThat(shrunk.scenario().topology().partitions())
-                .isLessThanOrEqualTo(Math.max(3, scenario.topology().partitions() / 2));
+                .isLessThanOrEqualTo(
+                        row.name().equals(NEEDS_NINE)
+                                ? 9
+                                : Math.max(3, scenario.topology().partitions() / 2));
         var file = new Source("shrunk.yaml", shrunk.yaml());
         for (int i = 0; i < 10; i++) {
             var again = Run.of(new ScenarioParser(Judge.VOCABULARY).parse(file, Map.of()), "", "");

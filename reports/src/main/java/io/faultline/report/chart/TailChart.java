@@ -17,12 +17,14 @@ import java.util.SequencedMap;
 /// @param noun what takes that long
 /// @param curve in ascending order of time
 /// @param endOfData empty if the durations come from a formula
+/// @param isOpenEnded whether some values lie beyond that, of which only the number is known
 /// @param timeouts by label. The last one is highlighted
 public record TailChart(
         String noun,
         List<Bin> bins,
         List<Point> curve,
         OptionalDouble endOfData,
+        boolean isOpenEnded,
         SequencedMap<String, Long> timeouts) {
 
     public static final String SVG_FILE = "timeout.svg";
@@ -60,7 +62,7 @@ public record TailChart(
                 "<p>Save as <a href=\"%s\" download>SVG</a> or <a href=\"%s\""
                         + " download>PNG</a>.</p>",
                 SVG_FILE, PNG_FILE);
-        html.appendRaw("</figcaption><div class=\"scroll\" tabindex=\"0\">");
+        html.appendRaw("</figcaption><div class=\"scroll from-end\" tabindex=\"0\">");
         html.appendRaw(FigureGraphics.svg(title(), plot(), WIDTH, HEIGHT));
         html.appendRaw("</div></figure>\n");
     }
@@ -119,7 +121,12 @@ public record TailChart(
         addLegend(plot, left, right, top - row / 2);
         int rank = 1;
         if (endOfData.isPresent()) {
-            addMark(plot, "end of the data", endOfData.getAsDouble(), row * rank++, Ink.MUTED);
+            addMark(
+                    plot,
+                    isOpenEnded ? "last bound of the data" : "end of the data",
+                    endOfData.getAsDouble(),
+                    row * rank++,
+                    Ink.MUTED);
         }
         for (var it : timeouts.entrySet()) {
             addMark(
@@ -154,7 +161,7 @@ public record TailChart(
                         left,
                         y,
                         endOfData.isPresent()
-                                ? "bars: the measured histogram"
+                                ? "bars: the measurements"
                                 : "bars: the stated distribution",
                         Ink.MUTED,
                         4));
@@ -166,7 +173,7 @@ public record TailChart(
                             left + 2 * third,
                             y,
                             "yellow line: its upper 95 % bound",
-                            Ink.MUTED,
+                            Ink.CURVE_1,
                             4));
         }
     }

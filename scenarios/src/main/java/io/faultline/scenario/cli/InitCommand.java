@@ -149,6 +149,13 @@ final class InitCommand extends Subcommand {
                             + " request for requests, otherwise that of --like, or election.")
     private TimeoutQuestion question;
 
+    @Option(
+            names = "--goal",
+            paramLabel = "GOAL",
+            description =
+                    "The goal that --from writes for tune. Default: one that the data can decide.")
+    private String goal;
+
     /// For shell completion.
     static final class PresetNames implements Iterable<String> {
         @Override
@@ -179,14 +186,14 @@ final class InitCommand extends Subcommand {
         if (template != null && !entities) {
             throw new UsageException("--template requires --entities; add it");
         }
-        if (question != null && from == null) {
-            throw new UsageException("--for requires --from; add a file of measurements");
+        if ((question != null || goal != null) && from == null) {
+            throw new UsageException("--for and --goal require --from; add a file of measurements");
         }
         if (from != null) {
             if (program || entities || redraft || curl != null || zones != null) {
                 throw new UsageException(
-                        "--from takes only a FILE, --for, --like, --shards and --machines; remove"
-                                + " the other options");
+                        "--from takes only a FILE, --for, --goal, --like, --shards and --machines;"
+                                + " remove the other options");
             }
             return writeMeasuredScenario();
         }
@@ -257,7 +264,13 @@ final class InitCommand extends Subcommand {
         var tune = "./faultline tune " + ShellWords.quoted(file.toString());
         Files.writeString(
                 file,
-                timeouts.toYaml(file, scenarioName(), shards, machines, isSizeAssumed),
+                timeouts.toYaml(
+                        file,
+                        scenarioName(),
+                        shards,
+                        machines,
+                        isSizeAssumed,
+                        Optional.ofNullable(goal)),
                 StandardOpenOption.CREATE_NEW);
         stdout().println("written: " + file);
         stdout().println("then:    " + Launcher.in(Path.of(""), tune));

@@ -223,8 +223,12 @@ record MeasuredScenario(
         double stalled = perSecond() * lengths().mean() / NANOS_PER_SECOND;
         if (stalled > MAX_STALLED) {
             throw new UsageException(
-                    "as stalls of a node, these durations would fill %s of its time; measure its pauses, or choose --for request or --for probe"
-                            .formatted(Quantity.share(Math.min(1, stalled))));
+                    "a node with these stalls is silent for %s of its time, which no timeout can excuse; %s"
+                            .formatted(
+                                    Quantity.share(Math.min(1, stalled)),
+                                    series.subject() == Subject.UNNAMED
+                                            ? "if they are latencies, choose --for request"
+                                            : "shorten them, and measure again"));
         }
 
         double between = NANOS_PER_SECOND / perSecond() / nodes;

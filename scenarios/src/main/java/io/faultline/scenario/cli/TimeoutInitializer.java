@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 /// Turns a file of measurements and a question into a scenario with a goal, for `init --from`.
 final class TimeoutInitializer {
 
-    /// Nobody deploys for a goal that allows more failures in a day.
-    private static final int TOLERABLE_PER_DAY = 24;
+    /// A goal that allows more failures in a day says nothing of a timeout.
+    private static final int TOLERABLE_PER_DAY = 100;
 
     private final String from;
     private final LatencySeries series;
@@ -96,7 +96,13 @@ final class TimeoutInitializer {
     }
 
     /// @param file where the scenario will be
-    String toYaml(Path file, String name, int shards, int nodes, boolean isSizeAssumed) {
+    String toYaml(
+            Path file,
+            String name,
+            int shards,
+            int nodes,
+            boolean isSizeAssumed,
+            Optional<String> stated) {
         var folder = file.toAbsolutePath().normalize().getParent();
         var scenario =
                 new MeasuredScenario(
@@ -114,18 +120,7 @@ final class TimeoutInitializer {
         var grid =
                 new TimeoutGrid(
                         varied, it -> new ScenarioParser(Judge.VOCABULARY).read(source, it));
-        var goal =
-                FirstGoal.of(grid, question.metric())
-                        .orElseThrow(() ->
-                                new UsageException(
-                                        "the file has too few values, or too many without a known"
-                                            + " length, to decide any goal; measure at least 4 000"
-                                            + " requests, and export their values or a histogram"));
-        if (goal instanceof TimeoutGoal.Rate && goal.allowed() > TOLERABLE_PER_DAY) {
-            notes.accept(
-                    "these data decide no stricter goal than %s; pass one to tune with --goal, to see what they allow and how long to measure"
-                            .formatted(goal));
-        }
+        var goal = stated.orElseGet(() -> firstGoal(grid));
         if (series.failed() > 0) {
             notes.accept(
                     "%s of the requests got no response; they fail with any timeout, and the goal leaves them out"
@@ -140,9 +135,28 @@ final class TimeoutInitializer {
                                                 .count(),
                                         "line"),
                                 MeasuredScenario.ASSUMED));
-        return text
-                + "tune:\n  goals: ['%s'] # the strictest that the data decide\n  vary: ['%s']\n"
-                        .formatted(goal, varied);
+        return text + "tune:\n  goals: ['%s']\n  vary: ['%s']\n".formatted(goal, varied);
+    }
+
+    private String firstGoal(TimeoutGrid grid) {
+        var goal = FirstGoal.of(grid, question.metric()).orElse(null);
+        if (goal instanceof TimeoutGoal.Share
+                || goal != null && goal.allowed() <= TOLERABLE_PER_DAY) {
+            return goal.toString();
+        }
+        var usual =
+                question.metric().key()
+                        + (question == TimeoutQuestion.REQUEST ? "<0.1%" : "<=1/day");
+        if (series.count() == 0) {
+            notes.accept(
+                    "without their number, these values decide no useful goal; add count=N, or tune"
+                            + " will give only a range for "
+                            + usual);
+            return usual;
+        }
+        throw new UsageException(
+                "the file has too few values to decide a useful goal%s; measure for longer, or state a goal, as in --goal '%s', and tune will say what the data allow and how long to measure"
+                        .formatted(goal == null ? "" : ", only " + goal, usual));
     }
 
     private String argumentsIn(Path folder) {

@@ -8,6 +8,7 @@ import org.apache.commons.math3.optim.univariate.BrentOptimizer;
 import org.apache.commons.math3.optim.univariate.SearchInterval;
 import org.apache.commons.math3.optim.univariate.UnivariateObjectiveFunction;
 
+import java.util.Map;
 import java.util.NavigableMap;
 
 /// The Pareto tail under which the counts of the largest values are most likely. Empty buckets
@@ -67,12 +68,15 @@ public record ParetoFit(double threshold, double share, double shape, double hea
 
     private static ParetoFit from(
             NavigableMap<Double, Double> above, long count, boolean areExact) {
+        // A rare second mode is invisible in few values, so they never prove a light tail.
+        double lightest = Math.max(MIN_SHAPE, StrictMath.log10(count / RULE_OF_THREE));
         if (above.size() < 2) {
+            var only = above.isEmpty() ? Map.entry(1.0, 0.0) : above.firstEntry();
             return new ParetoFit(
-                    above.isEmpty() ? 1 : above.firstKey(),
-                    above.isEmpty() ? 0 : above.firstEntry().getValue() / count,
+                    only.getKey(),
+                    only.getValue() / count,
                     MAX_SHAPE,
-                    MIN_SHAPE);
+                    only.getValue() == 0 ? lightest : MIN_SHAPE);
         }
         UnivariateFunction likelihood = it -> logLikelihood(above, it, areExact);
         var best =
@@ -88,8 +92,6 @@ public record ParetoFit(double threshold, double share, double shape, double hea
                         ? MIN_SHAPE
                         : new BrentSolver()
                                 .solve(MAX_EVALUATIONS, excess, MIN_SHAPE, best.getPoint());
-        // A rare second mode is invisible in few values, so they never prove a light tail.
-        double lightest = Math.max(MIN_SHAPE, StrictMath.log10(count / RULE_OF_THREE));
         return new ParetoFit(
                 above.firstKey(),
                 above.firstEntry().getValue() / count,

@@ -96,17 +96,20 @@ final class ClosedForms {
                         .average()
                         .orElseThrow();
         double rounds = SilenceSource.NANOS_PER_DAY / (slowest + barrier.gap().toNanos());
+        // A broken round lasts until its deadline.
+        double most = SilenceSource.NANOS_PER_DAY / barrier.timeout().plus(barrier.gap()).toNanos();
         return Forecast.of(
                 new Cause(
                         new Lengths("step of a worker", work),
                         rounds * workers,
                         longer ->
                                 late(longer, barrier.timeout(), scenario)
-                                        .map(it ->
-                                                -rounds
-                                                        * StrictMath.expm1(
-                                                                workers * StrictMath.log1p(-it))),
+                                        .map(it -> Math.min(most, rounds * anyOf(workers, it))),
                         true));
+    }
+
+    private static double anyOf(int count, double chance) {
+        return -StrictMath.expm1(count * StrictMath.log1p(-chance));
     }
 
     private static boolean isIndependent(BarrierSettings barrier) {

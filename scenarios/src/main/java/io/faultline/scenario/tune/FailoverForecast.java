@@ -5,6 +5,7 @@ import io.faultline.model.detector.Probe;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.NetworkPartitionFault;
 import io.faultline.model.fault.Pause;
+import io.faultline.model.leadership.Election;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Entities;
 import io.faultline.scenario.PlannedFault;
@@ -98,19 +99,33 @@ final class FailoverForecast {
                     OptionalLong.empty(),
                     List.copyOf(omitted));
         }
-        // To lose a heartbeat is to be silent for one more interval.
-        var lostHeartbeats =
-                LossBursts.heartbeat(scenario).stream()
-                        .mapToLong(it ->
-                                Math.max(0, firsts[0] - it.toNanos() / UNSEEN_PHASES)
-                                        / it.toNanos())
-                        .findFirst();
+
         return new Forecast(
                 causes,
                 ofLosses,
                 OptionalLong.of(firsts[firsts.length - 1]),
-                lostHeartbeats,
+                lostHeartbeats(firsts[0]),
                 List.copyOf(omitted));
+    }
+
+    /// To lose a heartbeat is to be silent for one more interval.
+    ///
+    /// @param silence the shortest that caused a failover
+    private OptionalLong lostHeartbeats(long silence) {
+        long interval = LossBursts.heartbeat(scenario).orElse(Duration.ZERO).toNanos();
+        if (interval == 0) {
+            return OptionalLong.empty();
+        }
+        if (scenario.protocol().detector().orElse(null) instanceof Probe it
+                && it.confirm().isZero()) {
+            return OptionalLong.of(it.misses() - 1L);
+        }
+        // Few runs draw the shortest election timeout.
+        long least =
+                scenario.protocol().leadership() instanceof Election it
+                        ? Math.min(silence, (long) it.timeout().min() - interval)
+                        : silence;
+        return OptionalLong.of(Math.max(0, least - interval / UNSEEN_PHASES) / interval);
     }
 
     private void add(SilenceSource source) {
@@ -202,7 +217,7 @@ final class FailoverForecast {
             var thresholds = probe(SilenceSource.ANY_PAUSE);
             causes.add(
                     new Cause(
-                            new Lengths("message", network.latency()),
+                            new Lengths("one-way delay", network.latency()),
                             heartbeats,
                             longer ->
                                     perSilence(thresholds, longer)

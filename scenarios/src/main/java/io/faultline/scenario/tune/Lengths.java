@@ -1,6 +1,7 @@
 package io.faultline.scenario.tune;
 
 import io.faultline.kernel.random.Distribution;
+import io.faultline.kernel.random.Percentiles;
 import io.faultline.scenario.format.MeasuredTail;
 import io.faultline.scenario.format.Shares;
 
@@ -11,9 +12,6 @@ import java.util.Optional;
 /// @param noun what users call one of them
 /// @param tail present if they were measured; a formula is taken as exact
 record Lengths(String noun, Distribution distribution, Optional<MeasuredTail> tail) {
-
-    /// Fewer values above a time say less about its share than the fitted tail.
-    private static final int FEW = 5;
 
     Lengths(String noun, Distribution distribution) {
         this(noun, distribution, MeasuredTail.of(distribution));
@@ -28,9 +26,17 @@ record Lengths(String noun, Distribution distribution, Optional<MeasuredTail> ta
         var data = tail.get();
         double low = Estimate.ofCount(data.fewestAbove(nanos)).low() / data.count();
         double high = Math.min(1, Estimate.ofCount(data.mostAbove(nanos)).high() / data.count());
-        boolean isFitted = data.fewestAbove(nanos) < FEW && nanos >= data.end();
         return new Estimate(
-                low, Math.clamp(isFitted ? data.fit().survival(nanos) : share, low, high), high);
+                low, Math.clamp(nanos < data.end() ? share : beyond(data, nanos), low, high), high);
+    }
+
+    /// The largest of n values is exceeded once in n + 1 times. Buckets do not say where it lies.
+    private static double beyond(MeasuredTail data, double nanos) {
+        if (data.mostAbove(nanos) >= 1
+                || data.data() instanceof Percentiles it && it.areBuckets()) {
+            return data.fit().survival(nanos);
+        }
+        return StrictMath.pow(nanos / data.end(), -data.fit().shape()) / (data.count() + 1);
     }
 
     /// The same, but beyond the data the upper bound falls with the heaviest tail that they allow.

@@ -20,7 +20,7 @@ final class RateCaveats {
         if (TimeoutGoal.of(goal).orElse(null) instanceof TimeoutGoal.Rate rate) {
             return ofRate(rate, runs);
         }
-        return goal.errorsOf(runs).map(it -> ofErrors(goal, it, runs)).orElse(List.of());
+        return goal.errorsOf(runs).map(it -> ofErrors(it, runs)).orElse(List.of());
     }
 
     private static List<String> ofRate(TimeoutGoal.Rate goal, TuningCandidate runs) {
@@ -47,7 +47,7 @@ final class RateCaveats {
         return sentences;
     }
 
-    private static List<String> ofErrors(TuningGoal goal, Ratio errors, TuningCandidate runs) {
+    private static List<String> ofErrors(Ratio errors, TuningCandidate runs) {
         var interval = Confidence.ofShare(errors.hits(), errors.of());
         return List.of(
                 "%s: in all %s, %s of %s failed (95 %% interval: %s)"

@@ -1,6 +1,7 @@
 package io.faultline.scenario.tune;
 
 import io.faultline.model.RecordCopier;
+import io.faultline.model.detector.Probe;
 import io.faultline.report.json.JsonObject;
 import io.faultline.scenario.Scenario;
 
@@ -68,7 +69,13 @@ public record TimeoutAnswer(
         }
         return goal instanceof TimeoutGoal.Downtime
                 ? current.figure().high() <= STEP * proven.get().figure().high()
-                : current.nanos() <= STEP * proven.get().nanos();
+                : waitOf(current) <= STEP * waitOf(proven.get());
+    }
+
+    /// What a shorter timeout shortens. That of a probe is a small part of its detection.
+    private static long waitOf(Trial trial) {
+        var detector = trial.scenario().protocol().detector().filter(Probe.class::isInstance);
+        return detector.map(it -> it.detection().toNanos()).orElse(trial.nanos());
     }
 
     /// The current value must be known to meet the goal with time to spare, or known to miss it.

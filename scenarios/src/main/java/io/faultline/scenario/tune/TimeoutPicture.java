@@ -71,7 +71,8 @@ final class TimeoutPicture {
                     new TailChart.Bin(
                             left, right, Shares.above(data, left) - Shares.above(data, right)));
         }
-        return new TailChart(lengths.noun(), bins, curve, end, timeouts);
+        return new TailChart(
+                lengths.noun(), bins, curve, end, Double.isInfinite(data.max()), timeouts);
     }
 
     /// Buckets and percentiles keep their own bounds.

@@ -4,6 +4,7 @@ import io.faultline.model.RecordCopier;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.compare.ComparedMetric;
+import io.faultline.scenario.format.MeasuredTail;
 import io.faultline.scenario.tune.TimeoutAnswer.Trial;
 
 import java.util.List;
@@ -24,7 +25,8 @@ public final class TimeoutSearch {
     /// The steps towards the least downtime, the coarse one first.
     private static final List<Double> STEPS = List.of(2.0, 1.4, 1.2, 1.1);
 
-    /// No timeout is advised that is longer than the current one by more than this factor.
+    /// No timeout is advised that is longer than both the current one and the data by more than
+    /// this factor.
     private static final int REACH = 100;
 
     private final TimeoutGrid grid;
@@ -89,11 +91,17 @@ public final class TimeoutSearch {
     }
 
     private Optional<Trial> shortest(Predicate<Estimate> meets) {
+        double end =
+                trial(grid.current())
+                        .forecast()
+                        .mainCause()
+                        .flatMap(it -> it.lengths().tail())
+                        .map(MeasuredTail::end)
+                        .orElse(0.0);
+        double longest = REACH * Math.max(grid.current(), end);
         var found =
-                grid.shortest(it ->
-                        it <= REACH * grid.current()
-                                && hasMargin(it)
-                                && meets.test(trial(it).figure()));
+                grid.shortest(
+                        it -> it <= longest && hasMargin(it) && meets.test(trial(it).figure()));
         return found.stream().mapToObj(this::trial).findFirst();
     }
 
@@ -145,6 +153,9 @@ public final class TimeoutSearch {
                         limit(proven),
                         List.of());
         var shown = new TreeSet<>(List.of(current.nanos()));
+        if (proven.isEmpty()) {
+            shown.add(trials.lastKey());
+        }
         Stream.concat(possible.stream(), proven.stream()).forEach(it -> shown.add(it.nanos()));
         NEIGHBOURS.stream()
                 .map(it -> TimeoutGrid.roundUp(it * answer.subject().nanos()))

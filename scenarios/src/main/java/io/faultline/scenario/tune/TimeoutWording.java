@@ -75,13 +75,12 @@ record TimeoutWording(TimeoutAnswer answer) {
                 .mainCause()
                 .flatMap(it -> DataNotes.basis(it, trial.nanos()))
                 .ifPresent(it -> facts.put("data", it));
-        if (answer.verdict() == Verdict.UNSURE
-                && Double.isFinite(goal().allowed())
-                && !(goal() instanceof TimeoutGoal.Downtime)) {
-            trial.forecast()
-                    .mainCause()
-                    .flatMap(it -> DataNotes.toMeasure(it, goal().allowed()))
-                    .ifPresent(it -> facts.put("measure", it));
+        trial.forecast()
+                .mainCause()
+                .flatMap(this::toMeasure)
+                .ifPresent(it -> facts.put("measure", it));
+        if (goal() instanceof TimeoutGoal.Downtime) {
+            facts.put("omitted", "the time for which a node stalls without a failover");
         }
         DataNotes.omitted(trial.forecast()).ifPresent(it -> facts.put("runs", it));
         margin(trial).ifPresent(it -> facts.put("margin", it));
@@ -89,6 +88,20 @@ record TimeoutWording(TimeoutAnswer answer) {
             usualRule(trial).ifPresent(it -> facts.put("compare", it));
         }
         return facts;
+    }
+
+    private Optional<String> toMeasure(Cause cause) {
+        if (goal() instanceof TimeoutGoal.Downtime) {
+            return Optional.empty();
+        }
+        if (answer.verdict() == Verdict.UNSURE) {
+            return DataNotes.toMeasure(cause, goal().allowed());
+        }
+        double daily = RateBudget.DAILY.perDay();
+        return goal() instanceof TimeoutGoal.Rate && answer.subject().figure().high() > daily
+                ? DataNotes.toMeasure(cause, daily)
+                        .map("the goal is loose; for one a day, "::concat)
+                : Optional.empty();
     }
 
     private String figure(Estimate figure) {

@@ -51,10 +51,10 @@ class ManualPicturesTest {
                         "raft3 to client2: read"),
                 new Picture(
                         "timeout.png",
-                        "tune|chaos/long-pauses|--goal=needless.failovers<=1/year|--vary=failure",
+                        "tune|src/test/resources/slow-disk.yaml",
                         "tune.html",
                         "figure.card",
-                        "proposed 14s"),
+                        "proposed 9.5s"),
                 new Picture(
                         "goodput.png",
                         "run|" + EXAMPLES + "applications/overload/retry-storm.yaml",

@@ -235,7 +235,7 @@ class SecretsTest {
                 echo "password: $KEY" > a; echo "pin $PIN" > b; tail -c 9 .env > c
                 tail -c 10 local.js > d; echo "harmless $PIN" > e; echo x > "of-$KEY"; mkdir "in-$KEY"
                 echo harmless; base64 .env > f; tr a-z b-za < .env > g; echo "$ONE" > h
-                : > "as-$(echo "x$KEY" | base64)"; : > "$(cut -d= -f2 local_settings.py)"
+                : > "$(echo $KEY | tr a-z A-Z)"; : > "as-$(echo "x$KEY" | base64)"; : > "$(cut -d= -f2 local_settings.py)"
                 exec sleep 99
                 """);
         plant(
@@ -256,7 +256,7 @@ class SecretsTest {
                 .content()
                 .contains(
                         "\"(private)\"", "/app/(private): lost creation", "\"harmless (private)\"")
-                .doesNotContain("4711", "a!b@c", "S0VZPWNh", "dbobsz", "q9z", "eGNhbmFy");
+                .doesNotContain("4711", "a!b@c", "S0VZPWNh", "dbobsz", "q9z", "CANARY", "eGNhbmFy");
         assertThat(filesWithSecrets()).isEmpty();
     }
 
