@@ -16,6 +16,8 @@ import io.faultline.model.detector.SuspicionPolicy;
 import io.faultline.model.detector.SuspicionSettings;
 import io.faultline.model.detector.watch.Coordinator;
 import io.faultline.model.detector.watch.Watch;
+import io.faultline.model.fault.Restart;
+import io.faultline.model.fault.Selector;
 import io.faultline.model.leadership.Fixed;
 import io.faultline.model.monitor.AlertLimits;
 import io.faultline.model.monitor.MonitorSettings;
@@ -334,5 +336,11 @@ public record Settings(Topology topology, Protocol protocol) {
     /// So many milliseconds, each as likely as any.
     public static Distribution between(double from, double to) {
         return new Uniform(from * 1e6, to * 1e6);
+    }
+
+    /// A restart that keeps the version.
+    public static Restart restart(
+            Selector nodes, Distribution takes, boolean rolling, Restart.Await await) {
+        return new Restart(nodes, takes, rolling, await, Optional.empty(), Optional.empty());
     }
 }

@@ -77,7 +77,7 @@ final class ProgramTrace {
         observeAt(
                 millis,
                 host,
-                new FaultInjected(fault, kind, "", List.of()),
+                TraceBuilder.injection(fault, kind, "", List.of()),
                 new FaultTookEffect(fault, 1),
                 new NodeCrashed(new NodeId(host)));
         return observeAt(

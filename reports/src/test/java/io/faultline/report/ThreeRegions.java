@@ -19,7 +19,6 @@ import io.faultline.model.observation.Observed.EntitiesMoved;
 import io.faultline.model.observation.Observed.Escalated;
 import io.faultline.model.observation.Observed.EscalationCause;
 import io.faultline.model.observation.Observed.FaultHealed;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.LockGranted;
 import io.faultline.model.observation.Observed.LockReleased;
 import io.faultline.model.observation.Observed.LockReserved;
@@ -261,7 +260,7 @@ public final class ThreeRegions {
     private void crashOfP5() {
         at(
                 12_000,
-                new FaultInjected(0, "crash", "P5", List.of(id(5))),
+                TraceBuilder.injection(0, "crash", "P5", List.of(id(5))),
                 new NodeCrashed(node(5)),
                 new PartitionDown(id(5), DownCause.CRASHED));
         suspect(14_000, 5);
@@ -275,7 +274,8 @@ public final class ThreeRegions {
     private void lossAtP7() {
         at(
                 18_000,
-                new FaultInjected(1, "message-loss", "100% of heartbeats from n7", List.of(id(7))));
+                TraceBuilder.injection(
+                        1, "message-loss", "100% of heartbeats from n7", List.of(id(7))));
         suspect(19_700, 7);
         at(21_000, new FaultHealed(1, "message-loss", 1));
         trust(21_600, 7);
@@ -284,7 +284,7 @@ public final class ThreeRegions {
     private void split() {
         at(
                 24_000,
-                new FaultInjected(
+                TraceBuilder.injection(
                         2,
                         "network-split",
                         "n8 n9 n10 n11 | the rest",
@@ -299,7 +299,7 @@ public final class ThreeRegions {
     }
 
     private void crashOfThree() {
-        at(36_000, new FaultInjected(3, "crash", "P1 P2 P3", List.of(id(1), id(2), id(3))));
+        at(36_000, TraceBuilder.injection(3, "crash", "P1 P2 P3", List.of(id(1), id(2), id(3))));
         for (int rank = 1; rank <= 3; rank++) {
             at(36_000, new NodeCrashed(node(rank)), new PartitionDown(id(rank), DownCause.CRASHED));
             suspect(38_000, rank);

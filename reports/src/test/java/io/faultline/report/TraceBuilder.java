@@ -9,8 +9,16 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.StatusReason;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultInjected.FaultScope;
+import io.faultline.model.observation.Observed.FaultInjected.Strength;
 import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.observation.Observed.StatusChanged;
+import io.faultline.report.metric.Frame;
+import io.faultline.report.metric.Measurement;
+import io.faultline.report.metric.Measuring;
+import io.faultline.report.metric.Part;
+import io.faultline.report.verdict.HealedCore;
 
 import java.time.Duration;
 import java.util.List;
@@ -127,5 +135,33 @@ public final class TraceBuilder {
     /// No warm-up, and no time to settle.
     public static Phases chaosUntil(SimTime end) {
         return new Phases(SimTime.ZERO, end, end);
+    }
+
+    /// The first injection of a fault of which nothing more is known.
+    public static FaultInjected injection(
+            int fault, String kind, String detail, List<PartitionId> targets) {
+        return new FaultInjected(
+                fault,
+                kind,
+                detail,
+                targets,
+                1,
+                "",
+                FaultScope.UNKNOWN,
+                List.of(),
+                Strength.UNRATED);
+    }
+
+    /// What is left at the end of a trace.
+    public static HealedCore coreOf(Trace trace, boolean isStarted) {
+        return HealedCore.of(trace, isStarted, new SimTime(Long.MAX_VALUE));
+    }
+
+    /// Measures one part of a metric in a trace.
+    public static Measurement measure(Part part, Trace trace, Frame frame) {
+        var measuring = new Measuring(trace);
+        measuring.add(part, frame);
+        measuring.read();
+        return measuring.found(part);
     }
 }

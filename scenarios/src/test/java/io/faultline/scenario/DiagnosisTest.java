@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.report.Result;
+import io.faultline.report.TraceBuilder;
 import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.LastFault;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.HealedCore;
 import io.faultline.scenario.Mutation.Calls;
 import io.faultline.scenario.Mutation.Returns;
 import io.faultline.scenario.Mutation.Says;
@@ -530,7 +530,7 @@ class DiagnosisTest {
                 """;
         var trace = Run.of(parsed(whole(restart)), "replay", "test").result().trace();
         assertThat(LastFault.of(trace).at()).isEqualTo(SimTime.of(Duration.ofSeconds(3)));
-        assertThat(HealedCore.of(trace, true).isWhole()).isTrue();
+        assertThat(TraceBuilder.coreOf(trace, true).isWhole()).isTrue();
     }
 
     @Test

@@ -7,7 +7,6 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 
-import io.faultline.report.json.RecordJson;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.YamlReader;
@@ -175,7 +174,7 @@ class ScenarioSchemaTest {
         var tree = YamlReader.read("x", yaml, problems).orElseThrow();
         assertThat(problems.sorted()).isEmpty();
         @SuppressWarnings("unchecked")
-        var json = RecordJson.toIndentedJson((Map<String, Object>) json(tree));
+        var json = SchemaGenerator.toJson((Map<String, Object>) json(tree));
         return SCHEMA.validate(json, InputFormat.JSON);
     }
 

@@ -1,6 +1,7 @@
 package io.faultline.scenario;
 
 import io.faultline.report.goal.Goal;
+import io.faultline.report.json.Json;
 import io.faultline.report.json.RecordJson;
 import io.faultline.report.metric.Metric;
 import io.faultline.scenario.format.Component;
@@ -8,6 +9,10 @@ import io.faultline.scenario.format.JsonSchema;
 import io.faultline.scenario.format.LatencyMatrixReader;
 import io.faultline.scenario.preset.Presets;
 
+import tools.jackson.core.util.DefaultPrettyPrinter;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,7 +42,17 @@ final class SchemaGenerator {
         programsAreASystem(schema);
         clientsHaveDefaults(schema);
         messagesMayBeMethods(below(below(schema, "$defs"), "message-type"));
-        return RecordJson.toIndentedJson(schema);
+        return toJson(schema);
+    }
+
+    /// Keeps each list on one line.
+    static String toJson(Object schema) {
+        var bytes = new ByteArrayOutputStream();
+        try (var json = Json.indented(bytes, new DefaultPrettyPrinter.FixedSpaceIndenter())) {
+            RecordJson.value(json, schema);
+            json.writeRaw('\n');
+        }
+        return bytes.toString(StandardCharsets.UTF_8);
     }
 
     /// Has editors complete invariants, verdicts and milestones. Any other name may still be one of

@@ -78,11 +78,6 @@ public record Restart(
         }
     }
 
-    /// A restart that keeps the version.
-    public Restart(Selector nodes, Distribution takes, boolean rolling, Await await) {
-        this(nodes, takes, rolling, await, Optional.empty(), Optional.empty());
-    }
-
     @Override
     public Runnable inject(World world, Effect effect) {
         var timers = new FaultTimers();

@@ -80,7 +80,8 @@ class EveryFaultTest {
                     new GracefulStop(nodes("n1")),
                     new Kill(nodes("n1")),
                     new MemoryPressure(nodes("n1"), half(), new Uniform(0, 400e6)),
-                    new Restart(nodes("n1", "n4"), new Exponential(1e9), true, Restart.Await.UP),
+                    Settings.restart(
+                            nodes("n1", "n4"), new Exponential(1e9), true, Restart.Await.UP),
                     new SlowDisk(nodes("n1"), 3),
                     new SlowNode(nodes("n1", "coordinator"), 3, Duration.ofMillis(2)),
                     new ThreadStarvation(nodes("n1"), 2, 5),

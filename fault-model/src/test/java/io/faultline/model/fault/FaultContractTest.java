@@ -330,7 +330,7 @@ class FaultContractTest {
     }
 
     private static Restart restart() {
-        return new Restart(Selector.of(N1), Settings.millis(20_000), false, Restart.Await.UP);
+        return Settings.restart(Selector.of(N1), Settings.millis(20_000), false, Restart.Await.UP);
     }
 
     private static SlowNode slow() {

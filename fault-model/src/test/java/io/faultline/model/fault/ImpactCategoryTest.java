@@ -6,6 +6,8 @@ import io.faultline.model.TestRun;
 import io.faultline.model.observation.Observed.AttemptFinished;
 import io.faultline.model.observation.Observed.DropCause;
 import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultInjected.FaultScope;
+import io.faultline.model.observation.Observed.FaultInjected.Strength;
 import io.faultline.model.observation.Observed.MessageDelivered;
 import io.faultline.model.observation.Observed.MessageDropped;
 import io.faultline.model.observation.Observed.NodeStopped;
@@ -58,7 +60,17 @@ class ImpactCategoryTest {
 
     @Test
     void aCustomFaultHasNoImpactCategory() {
-        var own = new FaultInjected(0, "cut-cable", "CutCable[]", List.of());
+        var own =
+                new FaultInjected(
+                        0,
+                        "cut-cable",
+                        "CutCable[]",
+                        List.of(),
+                        1,
+                        "",
+                        FaultScope.UNKNOWN,
+                        List.of(),
+                        Strength.UNRATED);
         assertThat(ImpactCategory.of(own)).isEmpty();
         assertThat(ImpactCategory.values()).noneMatch(impact -> impact.isCausedBy(own));
     }

@@ -30,7 +30,7 @@ class RestartTest {
     @Test
     void allStopAtOnceAndStartWhenTheirTimeIsOver() {
         var run =
-                run().at(1000, new Restart(TWO, Settings.millis(300), false, Restart.Await.UP))
+                run().at(1000, Settings.restart(TWO, Settings.millis(300), false, Restart.Await.UP))
                         .until(5000);
         assertThat(run.brief(NodeCrashed.class, NodeRestarted.class))
                 .containsExactly(
@@ -43,7 +43,7 @@ class RestartTest {
     @Test
     void inARollingRestartOneIsDownAtATime() {
         var run =
-                run().at(1000, new Restart(TWO, Settings.millis(300), true, Restart.Await.UP))
+                run().at(1000, Settings.restart(TWO, Settings.millis(300), true, Restart.Await.UP))
                         .until(5000);
         assertThat(run.brief(NodeCrashed.class, NodeRestarted.class))
                 .containsExactly(
@@ -66,7 +66,7 @@ class RestartTest {
         for (var await : Restart.Await.values()) {
             var run =
                     new TestRun(settings)
-                            .at(1200, new Restart(TWO, Settings.millis(6000), true, await))
+                            .at(1200, Settings.restart(TWO, Settings.millis(6000), true, await))
                             .until(30_000);
             assertThat(run.brief(NodeCrashed.class))
                     .containsExactly(
@@ -78,14 +78,17 @@ class RestartTest {
     @Test
     void onlyWhatRollsCanWait() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new Restart(TWO, Settings.millis(1), false, Restart.Await.READY))
+                .isThrownBy(
+                        () -> Settings.restart(TWO, Settings.millis(1), false, Restart.Await.READY))
                 .withMessage("await: ready requires rolling: true");
     }
 
     @Test
     void aRollingRestartKeepsToABudgetOfOne() {
         var budget = new Budget(Optional.of(1), Optional.empty(), Optional.empty());
-        var all = new Restart(Selector.of(Mode.ALL), Settings.millis(300), true, Restart.Await.UP);
+        var all =
+                Settings.restart(
+                        Selector.of(Mode.ALL), Settings.millis(300), true, Restart.Await.UP);
         var run = run().keepingTo(budget).at(1000, all).until(5000);
         assertThat(run.brief(NodeCrashed.class, NodeRestarted.class, FaultSkipped.class))
                 .containsExactly(
@@ -100,7 +103,9 @@ class RestartTest {
     @Test
     void whomTheBudgetForbidsARollingRestartLeavesAsItIs() {
         var budget = new Budget(Optional.of(1), Optional.empty(), Optional.empty());
-        var all = new Restart(Selector.of(Mode.ALL), Settings.millis(300), true, Restart.Await.UP);
+        var all =
+                Settings.restart(
+                        Selector.of(Mode.ALL), Settings.millis(300), true, Restart.Await.UP);
         var run =
                 run().keepingTo(budget)
                         .during(500, 1200, new Crash(TestRun.partitions(1), Selector.NOBODY))
@@ -116,7 +121,7 @@ class RestartTest {
     @Test
     void eachDrawsItsOwnTime() {
         var run =
-                run().at(0, new Restart(TWO, new Uniform(1e9, 2e9), false, Restart.Await.UP))
+                run().at(0, Settings.restart(TWO, new Uniform(1e9, 2e9), false, Restart.Await.UP))
                         .until(5000);
         assertThat(run.brief(NodeRestarted.class)).hasSize(2);
         assertThat(
@@ -133,7 +138,7 @@ class RestartTest {
                 run().during(
                                 1000,
                                 1100,
-                                new Restart(TWO, Settings.millis(300), true, Restart.Await.UP))
+                                Settings.restart(TWO, Settings.millis(300), true, Restart.Await.UP))
                         .until(5000);
         assertThat(run.brief(NodeCrashed.class, NodeRestarted.class))
                 .containsExactly("1000 NodeCrashed n1", "1100 NodeRestarted n1 2");
@@ -143,7 +148,10 @@ class RestartTest {
     void aRestartDuringACrashWaitsForItsEnd() {
         var run =
                 run().during(500, 2000, new Crash(TestRun.partitions(1), Selector.NOBODY))
-                        .at(1000, new Restart(TWO, Settings.millis(300), false, Restart.Await.UP))
+                        .at(
+                                1000,
+                                Settings.restart(
+                                        TWO, Settings.millis(300), false, Restart.Await.UP))
                         .until(5000);
         assertThat(run.brief(NodeRestarted.class))
                 .containsExactly("1300 NodeRestarted n2 2", "2000 NodeRestarted n1 2");
@@ -153,7 +161,7 @@ class RestartTest {
     void aRestartNamesNodes() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
-                        new Restart(
+                        Settings.restart(
                                 Selector.of(List.of()),
                                 Settings.millis(1),
                                 false,

@@ -39,7 +39,10 @@ class StatedOutageTest {
     @Test
     void aRecoveryDoesNotShortenTheStatedDurationOfARestart() {
         var run =
-                run().at(1000, new Restart(N1, Settings.millis(60_000), false, Restart.Await.UP))
+                run().at(
+                                1000,
+                                Settings.restart(
+                                        N1, Settings.millis(60_000), false, Restart.Await.UP))
                         .until(90_000);
         assertThat(crashesAndRestarts(run))
                 .containsExactly("1000 NodeCrashed n1", "61000 NodeRestarted n1 2");
@@ -55,7 +58,7 @@ class StatedOutageTest {
             var run =
                     run().at(
                                     1000,
-                                    new Restart(
+                                    Settings.restart(
                                             N1_AND_N2,
                                             Settings.millis(0),
                                             rolling,
@@ -157,7 +160,7 @@ class StatedOutageTest {
         var run =
                 run().at(
                                 1000,
-                                new Restart(
+                                Settings.restart(
                                         N1_AND_N2, Settings.millis(20_000), true, Restart.Await.UP))
                         .until(90_000);
         assertThat(crashesAndRestarts(run))
@@ -184,7 +187,10 @@ class StatedOutageTest {
     @Test
     void anOperatorCannotHealAShardWhileItsNodeIsRestarting() {
         var run =
-                run().at(1000, new Restart(N1, Settings.millis(30_000), false, Restart.Await.UP))
+                run().at(
+                                1000,
+                                Settings.restart(
+                                        N1, Settings.millis(30_000), false, Restart.Await.UP))
                         .at(10_000, new OperatorHeal(new PartitionId(1)))
                         .until(25_000);
         assertThat(crashesAndRestarts(run)).containsExactly("1000 NodeCrashed n1");

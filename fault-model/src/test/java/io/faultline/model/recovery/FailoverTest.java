@@ -45,7 +45,7 @@ class FailoverTest {
                         .suspicion("healing", healing)
                         .recovery("strategy", failover, "maxConcurrent", 1);
         var away =
-                new Restart(
+                Settings.restart(
                         Selector.of(new NodeId("n1"), new NodeId("n2")),
                         Settings.millis(30_000),
                         false,
@@ -72,7 +72,7 @@ class FailoverTest {
                         .topology("buckets", Optional.of(BUCKETS))
                         .recovery("strategy", failover, "stops", Stops.FAILED);
         var away =
-                new Restart(
+                Settings.restart(
                         Selector.of(new NodeId("n1")),
                         Settings.millis(60_000),
                         false,

@@ -78,7 +78,7 @@ class UnreachableNodeTest {
                 new MessageHold(Optional.empty(), List.of(), nobody, N1),
                 new CloggedLink(Optional.empty(), Optional.empty(), List.of(), N1, nobody),
                 new Pause(N1),
-                new Restart(N1, Settings.millis(39_500), false, Restart.Await.UP));
+                Settings.restart(N1, Settings.millis(39_500), false, Restart.Await.UP));
     }
 
     @Test
@@ -177,7 +177,10 @@ class UnreachableNodeTest {
     void aRecoveryRestartsACrashedNodeOnceItsRestartFaultEnds() {
         var run =
                 runWithP1Failure()
-                        .at(500, new Restart(N1, Settings.millis(20_000), false, Restart.Await.UP))
+                        .at(
+                                500,
+                                Settings.restart(
+                                        N1, Settings.millis(20_000), false, Restart.Await.UP))
                         .at(600, CRASH)
                         .until(60_000);
         assertThat(isRecovered(run)).isTrue();

@@ -74,7 +74,7 @@ public final class Json {
     /// A generator of one value that people can read.
     ///
     /// @param lists how lists are indented
-    static JsonGenerator indented(OutputStream out, DefaultPrettyPrinter.Indenter lists) {
+    public static JsonGenerator indented(OutputStream out, DefaultPrettyPrinter.Indenter lists) {
         var printer =
                 new DefaultPrettyPrinter(
                                 Separators.createDefaultInstance()

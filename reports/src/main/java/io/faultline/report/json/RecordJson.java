@@ -10,7 +10,6 @@ import io.faultline.model.observation.Payload;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.SerializableString;
 import tools.jackson.core.io.SerializedString;
-import tools.jackson.core.util.DefaultPrettyPrinter;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
@@ -63,16 +62,6 @@ public final class RecordJson {
         var bytes = new ByteArrayOutputStream();
         try (var json = Json.compact(bytes)) {
             value(json, value);
-        }
-        return bytes.toString(StandardCharsets.UTF_8);
-    }
-
-    /// Returns indented JSON that keeps each list on one line and ends with a newline.
-    public static String toIndentedJson(Object value) {
-        var bytes = new ByteArrayOutputStream();
-        try (var json = Json.indented(bytes, new DefaultPrettyPrinter.FixedSpaceIndenter())) {
-            value(json, value);
-            json.writeRaw('\n');
         }
         return bytes.toString(StandardCharsets.UTF_8);
     }

@@ -1,6 +1,5 @@
 package io.faultline.report.metric;
 
-import io.faultline.kernel.Trace;
 import io.faultline.model.RegexLiteral;
 import io.faultline.report.course.Authority;
 
@@ -132,14 +131,6 @@ public record Part(Metric metric, Map<Tag, String> tags) {
     Authority authority() {
         var by = tags.get(Tag.BY);
         return by == null ? Authority.inCharge() : Authority.named(by);
-    }
-
-    /// Measures it.
-    public Measurement of(Trace trace, Frame frame) {
-        var measuring = new Measuring(trace);
-        measuring.add(this, frame);
-        measuring.read();
-        return measuring.found(this);
     }
 
     /// The name in files, such as `recovery.latency{phase:rebalancing}`.

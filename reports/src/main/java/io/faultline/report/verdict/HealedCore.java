@@ -61,11 +61,7 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
     /// What is left at the end of a run.
     ///
     /// @param isStarted whether there is anything in the system that starts a node which is down
-    public static HealedCore of(Trace trace, boolean isStarted) {
-        return of(trace, isStarted, new SimTime(Long.MAX_VALUE));
-    }
-
-    /// What would be left if the run had ended just before a time.
+    /// @param until the run counts as having ended just before this
     public static HealedCore of(Trace trace, boolean isStarted, SimTime until) {
         var places = new HashMap<PartitionId, NodeId>(); // never iterated
         var wiped = new HashMap<NodeId, Trace.Entry>(); // never iterated

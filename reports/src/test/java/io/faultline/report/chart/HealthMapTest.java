@@ -218,7 +218,8 @@ class HealthMapTest {
     void aFaultOfTheCoordinatorsNodeNamesIt() {
         trace.at(
                 1000,
-                new FaultInjected(0, "clock-skew", "ClockSkew[nodes=[coordinator]]", List.of()));
+                TraceBuilder.injection(
+                        0, "clock-skew", "ClockSkew[nodes=[coordinator]]", List.of()));
 
         assertThat(texts(draw().svg())).contains("clock-skew", "coordinator");
     }
@@ -403,7 +404,7 @@ class HealthMapTest {
     @Test
     void manyFaultsShareTheirLanes() {
         for (int i = 0; i < 60; i++) {
-            trace.at(1000 + i * 10, new FaultInjected(i, "pause", "", List.of(P0, P2, p(4))));
+            trace.at(1000 + i * 10, TraceBuilder.injection(i, "pause", "", List.of(P0, P2, p(4))));
             trace.at(1000 + i * 10 + 5, new FaultHealed(i, "pause", 1));
         }
         var lanes = Lanes.of(bars(), END / 1000, 900, 16);
@@ -417,7 +418,7 @@ class HealthMapTest {
     }
 
     private static FaultInjected fault(String kind, PartitionId... targets) {
-        return new FaultInjected(0, kind, "", List.of(targets));
+        return TraceBuilder.injection(0, kind, "", List.of(targets));
     }
 
     private static Finding finding(String subtype, Certainty certainty, double from, double to) {

@@ -165,7 +165,7 @@ class TimelineDataTest {
     }
 
     private static FaultInjected fault(String kind, PartitionId... targets) {
-        return new FaultInjected(0, kind, "", List.of(targets));
+        return TraceBuilder.injection(0, kind, "", List.of(targets));
     }
 
     private JsonNode timelineData() {

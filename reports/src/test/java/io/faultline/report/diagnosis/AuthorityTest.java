@@ -29,7 +29,6 @@ import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.model.observation.Observed.Escalated;
 import io.faultline.model.observation.Observed.EscalationCause;
 import io.faultline.model.observation.Observed.FaultHealed;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.LockGranted;
 import io.faultline.model.observation.Observed.LockReleased;
 import io.faultline.model.observation.Observed.LockReserved;
@@ -67,7 +66,6 @@ import io.faultline.report.metric.Part;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Sieve;
 import io.faultline.report.metric.Tag;
-import io.faultline.report.verdict.HealedCore;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Occurrence;
 
@@ -121,7 +119,7 @@ class AuthorityTest {
         steps.by("truth", 0, new BucketPlaced(0, P3, List.of(P1), 10));
         steps.by("A", 0, new MandateTaken("A", 1));
         steps.by("B", 0, new MandateTaken("B", 2));
-        steps.by("truth", 1_000, new FaultInjected(0, "crash", "", List.of(P3)));
+        steps.by("truth", 1_000, TraceBuilder.injection(0, "crash", "", List.of(P3)));
         steps.by("truth", 1_000, new NodeCrashed(N3), new PartitionDown(P3, DownCause.CRASHED));
         addControllerSteps("A", 0, steps);
         addControllerSteps("B", 130, steps);
@@ -130,7 +128,7 @@ class AuthorityTest {
         steps.by("B", 5_450, trusted(P2));
         steps.by("B", 5_500, new Queued(P2, 2));
         steps.by("B", 8_000, new AttemptFinished(P2, 1, false, false));
-        steps.by("truth", 8_100, new FaultInjected(1, "pause", "", List.of(P2)));
+        steps.by("truth", 8_100, TraceBuilder.injection(1, "pause", "", List.of(P2)));
         steps.by("truth", 8_100, new PartitionDown(P2, DownCause.PAUSED));
         steps.by("B", 8_200, suspected(P2, StatusReason.HEARTBEAT_MISS));
         steps.by("B", 8_300, failed(P2, StatusReason.HEARTBEAT_MISS));
@@ -217,7 +215,7 @@ class AuthorityTest {
             var by = new Part(metric, Map.of(Tag.BY, who));
 
             assertThat(by.name()).isEqualTo(metric.key() + "{by:" + who + "}");
-            assertThat(comparableForm(by.of(BOTH_CONTROLLERS_TRACE, FRAME)))
+            assertThat(comparableForm(TraceBuilder.measure(by, BOTH_CONTROLLERS_TRACE, FRAME)))
                     .isEqualTo(comparableForm(metric.of(singleControllerTrace(who))));
         }
         assertThat(comparableForm(metric.of(BOTH_CONTROLLERS_TRACE)))
@@ -313,7 +311,7 @@ class AuthorityTest {
     }
 
     private static Judgement evaluate(Goal goal, Trace trace) {
-        var core = HealedCore.of(trace, true);
+        var core = TraceBuilder.coreOf(trace, true);
         return goal.judge(trace, new Aftermath(core, time(6_000), time(10_000)), time(9_000), "");
     }
 

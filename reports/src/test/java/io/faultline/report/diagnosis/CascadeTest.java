@@ -26,6 +26,7 @@ import io.faultline.model.observation.Observed.Reported;
 import io.faultline.model.observation.Observed.Resumed;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.recovery.RecoveryPhase;
+import io.faultline.report.TraceBuilder;
 
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,8 @@ import java.util.List;
 
 class CascadeTest {
 
-    private static final FaultInjected CRASH = new FaultInjected(0, "crash", "", List.of(p(0)));
+    private static final FaultInjected CRASH =
+            TraceBuilder.injection(0, "crash", "", List.of(p(0)));
 
     /// P0 crashes, fails and is recovered, for which operations are paused for 40 ms: that is short
     /// enough.
@@ -172,13 +174,13 @@ class CascadeTest {
     void otherFaultsDoNotDiluteTheDamageOfOne() {
         var story = crash();
         for (int fault = 1; fault <= 5; fault++) {
-            story.at(260 + fault, new FaultInjected(fault, "clock-skew", "", List.of(p(8))));
+            story.at(260 + fault, TraceBuilder.injection(fault, "clock-skew", "", List.of(p(8))));
         }
         assertThat(found(threeOverloads(story, 300))).hasSize(1);
     }
 
     private static FaultInjected onThree(String kind) {
-        return new FaultInjected(1, kind, "", List.of(p(1), p(2), p(3)));
+        return TraceBuilder.injection(1, kind, "", List.of(p(1), p(2), p(3)));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.QuorumBack;
 import io.faultline.model.observation.Observed.QuorumGone;
+import io.faultline.report.TraceBuilder;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 
@@ -22,7 +23,7 @@ import java.util.List;
 class DiagnosisScopeTest {
 
     private static final FaultInjected FAULT =
-            new FaultInjected(0, "message-loss", "", List.of(p(1)));
+            TraceBuilder.injection(0, "message-loss", "", List.of(p(1)));
 
     private static Judgement checkNeverOccurs(String label, Story story) {
         var trace = story.trace();

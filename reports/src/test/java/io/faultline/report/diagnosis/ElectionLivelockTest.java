@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ElectionObserved.VoteAsked;
 import io.faultline.model.observation.Observed.AttemptFinished;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.QuorumGone;
+import io.faultline.report.TraceBuilder;
 
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,7 @@ class ElectionLivelockTest {
     /// @param until when the link is whole again
     private static Reigns alternatingLeaders(double until) {
         var reigns = Reigns.of(3).winsElection(100, 1, 0, 1, 2);
-        reigns.observes(500, 2, new FaultInjected(0, "network-split", "", List.of(p(0))));
+        reigns.observes(500, 2, TraceBuilder.injection(0, "network-split", "", List.of(p(0))));
         int term = 1;
         for (double now = 600; now < until; now += 300) {
             int winner = term % 2;

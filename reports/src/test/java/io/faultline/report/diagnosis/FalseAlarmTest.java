@@ -19,7 +19,6 @@ import io.faultline.model.observation.MemberObserved.SelfStopped;
 import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.model.observation.Observed.Escalated;
 import io.faultline.model.observation.Observed.EscalationCause;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.HandlerPlaced;
 import io.faultline.model.observation.Observed.HandlersParted;
 import io.faultline.model.observation.Observed.LockReserved;
@@ -155,7 +154,7 @@ class FalseAlarmTest {
         var less = Story.of(3);
         for (int second = 0; second < 30; second++) {
             if (second == 10) {
-                less.at(10_000, new FaultInjected(0, "crash", "", List.of(p(0))));
+                less.at(10_000, TraceBuilder.injection(0, "crash", "", List.of(p(0))));
             }
             less.at(1000 * second + 100, new OperationCompleted(p(0), span(1)));
             if (second < 10) {

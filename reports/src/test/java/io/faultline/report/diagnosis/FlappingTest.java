@@ -10,9 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.model.observation.Observed.FaultHealed;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionUp;
+import io.faultline.report.TraceBuilder;
 
 import org.junit.jupiter.api.Test;
 
@@ -63,7 +63,7 @@ class FlappingTest {
 
     @Test
     void whoIsTakenOutAgainAndAgainDoesNot() {
-        var fault = new FaultInjected(0, "flapping", "", List.of(p(1)));
+        var fault = TraceBuilder.injection(0, "flapping", "", List.of(p(1)));
         var down = new PartitionDown(p(1), DownCause.CRASHED);
         var up = new PartitionUp(p(1));
         assertThat(found(toggles(Story.of(3).at(50, fault, down, up, down, up), 1, 100, 200, 300)))
@@ -74,7 +74,7 @@ class FlappingTest {
 
     @Test
     void aFaultThatTakesNobodyOutIsNoExcuse() {
-        var fault = new FaultInjected(0, "message-loss", "", List.of(p(1)));
+        var fault = TraceBuilder.injection(0, "message-loss", "", List.of(p(1)));
         assertThat(found(toggles(Story.of(3).at(50, fault), 1, 100, 200, 300))).hasSize(1);
         assertThat(
                         found(
@@ -85,7 +85,7 @@ class FlappingTest {
 
     @Test
     void whoReallyGoesDownEachTimeWhileAFaultLastsDoesNot() {
-        var story = Story.of(3).at(50, new FaultInjected(0, "flapping", "", List.of(p(1))));
+        var story = Story.of(3).at(50, TraceBuilder.injection(0, "flapping", "", List.of(p(1))));
         for (double now : List.of(100.0, 200.0, 300.0, 400.0)) {
             story.at(now, new PartitionDown(p(1), DownCause.CRASHED))
                     .at(now + 10, suspected(p(1), StatusReason.HEARTBEAT_MISS))
@@ -97,7 +97,7 @@ class FlappingTest {
 
     @Test
     void anOutageThatIsNoticedOnlyWhenItIsOverIsNoMistake() {
-        var story = Story.of(3).at(50, new FaultInjected(0, "flapping", "", List.of(p(1))));
+        var story = Story.of(3).at(50, TraceBuilder.injection(0, "flapping", "", List.of(p(1))));
         for (double now : List.of(100.0, 200.0, 300.0, 400.0)) {
             story.at(now, new PartitionDown(p(1), DownCause.CRASHED))
                     .at(now + 10, new PartitionUp(p(1)))
@@ -109,7 +109,7 @@ class FlappingTest {
 
     /// A permanent crash; the shard is repeatedly considered healthy although it stays down.
     private static Story staysDown(double... losses) {
-        var crash = new FaultInjected(0, "crash", "", List.of(p(1)));
+        var crash = TraceBuilder.injection(0, "crash", "", List.of(p(1)));
         return toggles(
                 Story.of(3).at(50, crash, new PartitionDown(p(1), DownCause.CRASHED)), 1, losses);
     }

@@ -10,9 +10,9 @@ import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.model.observation.Observed.Escalated;
 import io.faultline.model.observation.Observed.EscalationCause;
 import io.faultline.model.observation.Observed.FaultHealed;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.OperationCompleted;
 import io.faultline.model.observation.Observed.PartitionDown;
+import io.faultline.report.TraceBuilder;
 import io.faultline.report.diagnosis.OfferedLoad.Level;
 import io.faultline.report.diagnosis.Throughput.Usual;
 
@@ -39,7 +39,7 @@ class MetastableTest {
         var story = Story.of(3);
         for (int second = 0; second < SECONDS; second++) {
             if (second == 10) {
-                story.at(10_000, new FaultInjected(0, "message-loss", "", List.of(p(0))));
+                story.at(10_000, TraceBuilder.injection(0, "message-loss", "", List.of(p(0))));
                 effect.accept(story);
             }
             if (second == 20) {
@@ -131,7 +131,7 @@ class MetastableTest {
     void onlyTheShareOfTheRemainingShardsIsExpectedAfterAPermanentFault() {
         Consumer<Story> lost =
                 it ->
-                        it.at(10_000, new FaultInjected(1, "isolation", "", List.of(p(2))))
+                        it.at(10_000, TraceBuilder.injection(1, "isolation", "", List.of(p(2))))
                                 .at(10_000, new PartitionDown(p(2), DownCause.CUT_OFF));
         assertThat(found(of(second -> second < 10 ? 90 : 60, lost))).isEmpty();
         assertThat(found(of(second -> second < 10 ? 90 : 30, lost)))

@@ -5,7 +5,7 @@ import static io.faultline.report.diagnosis.Story.p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.observation.CheckpointObserved.StateRestored;
-import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.report.TraceBuilder;
 
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class NoProgressTest {
         for (int i = 0; i < 5; i++) {
             story.at(1000 + 2000 * i, new StateRestored(p(0), 1, Duration.ZERO, Duration.ZERO, 0));
             if (faultsAfter.contains(i)) {
-                story.at(1500 + 2000 * i, new FaultInjected(i, "crash", "", List.of(p(0))));
+                story.at(1500 + 2000 * i, TraceBuilder.injection(i, "crash", "", List.of(p(0))));
             }
         }
         return story.diagnosed(new NoProgress()).stream()

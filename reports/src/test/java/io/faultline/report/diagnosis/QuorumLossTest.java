@@ -16,6 +16,7 @@ import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.QuorumBack;
 import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.QuorumLost;
+import io.faultline.report.TraceBuilder;
 
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +54,7 @@ class QuorumLossTest {
     }
 
     private static FaultInjected crash(int rank) {
-        return new FaultInjected(rank, "crash", "", List.of(p(rank)));
+        return TraceBuilder.injection(rank, "crash", "", List.of(p(rank)));
     }
 
     private static Finding only(Story story) {

@@ -14,7 +14,6 @@ import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.model.observation.Observed.Escalated;
 import io.faultline.model.observation.Observed.EscalationCause;
 import io.faultline.model.observation.Observed.FaultHealed;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.Paused;
 import io.faultline.model.observation.Observed.Queued;
@@ -22,6 +21,7 @@ import io.faultline.model.observation.Observed.QuorumBack;
 import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.QuorumLost;
 import io.faultline.model.observation.Observed.QuorumRestored;
+import io.faultline.report.TraceBuilder;
 
 import org.junit.jupiter.api.Test;
 
@@ -127,24 +127,24 @@ class RecoveryLivelockTest {
 
     @Test
     void aFaultThatGoesOnExcusesThoseWhomItKeepsOutAndNobodyElse() {
-        var split = new FaultInjected(0, "network-split", "", List.of(p(0), p(1)));
+        var split = TraceBuilder.injection(0, "network-split", "", List.of(p(0), p(1)));
         var cutOff0 = new PartitionDown(p(0), DownCause.CUT_OFF);
         var cutOff1 = new PartitionDown(p(1), DownCause.CUT_OFF);
         assertThat(labels(putOff().at(300, split, cutOff0, cutOff1))).isEmpty();
         assertThat(labels(putOff().at(300, split))).containsExactly("recovery-livelock{parked}");
-        var loss = new FaultInjected(0, "message-loss", "", List.of(p(0), p(1)));
+        var loss = TraceBuilder.injection(0, "message-loss", "", List.of(p(0), p(1)));
         assertThat(labels(putOff().at(300, loss))).containsExactly("recovery-livelock{parked}");
     }
 
     @Test
     void whoseRecoveriesAreMadeToFailForGoodIsExcused() {
-        var failing = new FaultInjected(0, "failing-recovery", "", List.of(p(0), p(1)));
+        var failing = TraceBuilder.injection(0, "failing-recovery", "", List.of(p(0), p(1)));
         assertThat(labels(putOff().at(300, failing))).isEmpty();
     }
 
     @Test
     void whatWasParkedBeforeTheLastFaultWasOverIsSoFromThenOn() {
-        var loss = new FaultInjected(0, "message-loss", "", List.of(p(2)));
+        var loss = TraceBuilder.injection(0, "message-loss", "", List.of(p(2)));
         var story = putOff().at(300, loss).at(400, new FaultHealed(0, "message-loss", 1));
         var found = only(story);
         assertThat(found.from()).isEqualTo(time(400));
@@ -219,7 +219,7 @@ class RecoveryLivelockTest {
     void faultsOneAfterTheOtherAreNot() {
         var story = Story.of(3);
         for (int i = 0; i < 11; i++) {
-            story.at(90 + 900 * i, new FaultInjected(i, "crash", "", List.of(p(i % 3))));
+            story.at(90 + 900 * i, TraceBuilder.injection(i, "crash", "", List.of(p(i % 3))));
             story.failsAndRecovers(100 + 900 * i, i % 3, 400);
         }
         assertThat(labels(story)).isEmpty();
@@ -323,7 +323,7 @@ class RecoveryLivelockTest {
 
     @Test
     void aLaterFaultHidesNoCycle() {
-        var loss = new FaultInjected(0, "message-loss", "", List.of(p(2)));
+        var loss = TraceBuilder.injection(0, "message-loss", "", List.of(p(2)));
         var story = failingAt(IntStream.of(1000, 1400, 1800, 2200)).at(2_500, loss);
 
         assertThat(only(story).certificate().inShort(story.trace()))

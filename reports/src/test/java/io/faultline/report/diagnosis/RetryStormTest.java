@@ -8,12 +8,12 @@ import static io.faultline.report.diagnosis.Story.p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.observation.Observed.FaultHealed;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.RequestObserved.AnswerUnwanted;
 import io.faultline.model.observation.RequestObserved.FailureCause;
 import io.faultline.model.observation.RequestObserved.RequestAnswered;
 import io.faultline.model.observation.RequestObserved.RequestFailed;
 import io.faultline.model.observation.RequestObserved.RequestRepeated;
+import io.faultline.report.TraceBuilder;
 
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +43,7 @@ class RetryStormTest {
         for (int second = 0; second < RUN_SECONDS; second++) {
             double now = 1000.0 * second;
             if (second == FAULT_START_SECOND) {
-                story.at(now, new FaultInjected(0, "slow-node", "", List.of(p(0))));
+                story.at(now, TraceBuilder.injection(0, "slow-node", "", List.of(p(0))));
             }
             if (second == FAULT_END_SECOND) {
                 story.at(now, new FaultHealed(0, "slow-node", 1));
@@ -116,7 +116,7 @@ class RetryStormTest {
         for (int second = 0; second < RUN_SECONDS; second++) {
             double now = 1000.0 * second;
             if (second == FAULT_START_SECOND) {
-                story.at(now, new FaultInjected(0, "slow-node", "", List.of(p(0))));
+                story.at(now, TraceBuilder.injection(0, "slow-node", "", List.of(p(0))));
             }
             if (second == FAULT_END_SECOND) {
                 story.at(now, new FaultHealed(0, "slow-node", 1));
@@ -148,7 +148,7 @@ class RetryStormTest {
 
     @Test
     void aLaterFaultHidesNoStorm() {
-        var restart = new FaultInjected(1, "restart", "", List.of(p(0)));
+        var restart = TraceBuilder.injection(1, "restart", "", List.of(p(0)));
 
         assertThat(findings(simulateLoad(28, 2).at(89_900, restart)))
                 .singleElement()

@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.model.observation.Observed.FaultHealed;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.PartitionDown;
+import io.faultline.report.TraceBuilder;
 
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +22,7 @@ class SlowTest {
     private static List<Finding> found(double recovered) {
         return found(
                 Story.of(3)
-                        .at(100, new FaultInjected(0, "crash", "", List.of(p(1))))
+                        .at(100, TraceBuilder.injection(0, "crash", "", List.of(p(1))))
                         .fails(300, 1)
                         .begins(400, 1, 1)
                         .succeeds(recovered, 1, 1));
@@ -72,13 +72,13 @@ class SlowTest {
 
     private static Story recovering() {
         return Story.of(3)
-                .at(100, new FaultInjected(0, "crash", "", List.of(p(1))))
+                .at(100, TraceBuilder.injection(0, "crash", "", List.of(p(1))))
                 .fails(300, 1)
                 .begins(400, 1, 1);
     }
 
     private static Story disturbed(Story story, double millis) {
-        return story.at(millis, new FaultInjected(1, "message-loss", "", List.of(p(2))))
+        return story.at(millis, TraceBuilder.injection(1, "message-loss", "", List.of(p(2))))
                 .at(millis + 50, new FaultHealed(1, "message-loss", 1));
     }
 
@@ -147,10 +147,10 @@ class SlowTest {
     void aShardThatALaterFaultKeepsOutHadToRecoverFromTheEarlierOne() {
         var story =
                 Story.of(3)
-                        .at(50, new FaultInjected(0, "crash", "", List.of(p(1))))
+                        .at(50, TraceBuilder.injection(0, "crash", "", List.of(p(1))))
                         .at(100, new FaultHealed(0, "crash", 1))
                         .failsAndRecovers(300, 1, 1_200)
-                        .at(5_000, new FaultInjected(1, "isolation", "", List.of(p(1))))
+                        .at(5_000, TraceBuilder.injection(1, "isolation", "", List.of(p(1))))
                         .at(5_000, new PartitionDown(p(1), DownCause.CUT_OFF));
 
         assertThat(found(story)).hasSize(1);

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.observation.Observed.Escalated;
 import io.faultline.model.observation.Observed.EscalationCause;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.QuorumBack;
 import io.faultline.model.observation.Observed.QuorumGone;
+import io.faultline.report.TraceBuilder;
 
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +53,7 @@ class StarvationTest {
 
     @Test
     void aLaterFaultOnTheShardExcusesOnlyAWaitThatWasShorterThanTheWindow() {
-        var loss = new FaultInjected(0, "message-loss", "", List.of(p(0)));
+        var loss = TraceBuilder.injection(0, "message-loss", "", List.of(p(0)));
 
         assertThat(found(passed(2_400).at(2_600, loss).failsAndRecovers(2_700, 1, 100)))
                 .singleElement()
@@ -139,7 +139,7 @@ class StarvationTest {
                                     .fails(100, 0)
                                     .at(
                                             2_000,
-                                            new FaultInjected(
+                                            TraceBuilder.injection(
                                                     0, "slow-node", "", List.of(Story.p(target)))),
                             2_400);
             assertThat(found(story)).hasSize(target);

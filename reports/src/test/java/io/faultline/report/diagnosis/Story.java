@@ -120,7 +120,7 @@ final class Story {
 
     /// A fault that names no shard, and lasts for 50 ms.
     Story suffers(double millis, String kind) {
-        return at(millis, new FaultInjected(9, kind, "", List.of()))
+        return at(millis, TraceBuilder.injection(9, kind, "", List.of()))
                 .at(millis + 50, new FaultHealed(9, kind, 1));
     }
 
@@ -128,7 +128,7 @@ final class Story {
     Story isolates(double millis, int rank) {
         return at(
                 millis,
-                new FaultInjected(8 - rank, "isolation", "", List.of(p(rank))),
+                TraceBuilder.injection(8 - rank, "isolation", "", List.of(p(rank))),
                 new PartitionDown(p(rank), DownCause.CUT_OFF));
     }
 

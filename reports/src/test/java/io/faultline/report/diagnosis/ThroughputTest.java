@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.OperationCompleted;
 import io.faultline.report.TraceBuilder;
 import io.faultline.report.diagnosis.Throughput.Usual;
@@ -74,7 +73,7 @@ class ThroughputTest {
         var story = new TraceBuilder().place(1);
         for (int second = 0; second < 8; second++) {
             if (second == fault) {
-                story.at(1000 * second, new FaultInjected(0, "message-loss", "", List.of(P0)));
+                story.at(1000 * second, TraceBuilder.injection(0, "message-loss", "", List.of(P0)));
             }
             story.at(1000 * second + 500, new OperationCompleted(P0, span(1)));
         }

@@ -17,7 +17,6 @@ import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.report.TraceBuilder;
 import io.faultline.report.verdict.Answer;
-import io.faultline.report.verdict.HealedCore;
 import io.faultline.report.verdict.Judgement;
 
 import org.junit.jupiter.api.Test;
@@ -35,7 +34,7 @@ class AllHealthyTest {
     }
 
     private static FaultInjected fault(int number, String kind) {
-        return new FaultInjected(number, kind, "", List.of(P1));
+        return TraceBuilder.injection(number, kind, "", List.of(P1));
     }
 
     @Test
@@ -51,7 +50,7 @@ class AllHealthyTest {
         return new AllHealthy()
                 .judge(
                         built,
-                        new Aftermath(HealedCore.of(built, true), time(2_000), time(9_000)),
+                        new Aftermath(TraceBuilder.coreOf(built, true), time(2_000), time(9_000)),
                         time(5_000),
                         "");
     }
@@ -125,8 +124,8 @@ class AllHealthyTest {
     void aCrashForGoodExcusesNobodyWhoCouldBeStartedAgain() {
         var trace = run(three().at(1_000, fault(0, "crash"), CRASHED)).build();
 
-        assertThat(HealedCore.of(trace, true).isWhole()).isTrue();
-        assertThat(HealedCore.of(trace, false))
+        assertThat(TraceBuilder.coreOf(trace, true).isWhole()).isTrue();
+        assertThat(TraceBuilder.coreOf(trace, false))
                 .hasToString("2 of 3 shards; P1 is kept down by fault 0");
     }
 
@@ -137,7 +136,7 @@ class AllHealthyTest {
                                 .at(1_000, fault(1, "crash"), CRASHED))
                         .build();
 
-        assertThat(HealedCore.of(trace, true))
+        assertThat(TraceBuilder.coreOf(trace, true))
                 .hasToString("2 of 3 shards; P1 is kept down by fault 1");
     }
 
@@ -146,10 +145,10 @@ class AllHealthyTest {
         var wiped =
                 three().at(1_000, fault(0, "crash"), CRASHED)
                         .at(2_000, fault(1, "wipe"), new NodeWiped(N1));
-        assertThat(HealedCore.of(run(wiped).build(), true))
+        assertThat(TraceBuilder.coreOf(run(wiped).build(), true))
                 .hasToString("2 of 3 shards; P1 is kept down by fault 1");
         var replaced = run(wiped.at(10_000, new NodeReplaced(N1))).build();
-        assertThat(HealedCore.of(replaced, true).isWhole()).isTrue();
+        assertThat(TraceBuilder.coreOf(replaced, true).isWhole()).isTrue();
     }
 
     @Test
@@ -160,7 +159,7 @@ class AllHealthyTest {
                                 .at(2_000, new FaultHealed(0, "network-split", 1)))
                         .build();
 
-        assertThat(HealedCore.of(trace, true))
+        assertThat(TraceBuilder.coreOf(trace, true))
                 .hasToString("2 of 3 shards; P1 is kept down by fault 1");
     }
 
@@ -169,7 +168,7 @@ class AllHealthyTest {
         var paused = new PartitionDown(P1, DownCause.PAUSED);
         var trace = run(three().at(1_000, fault(0, "pause"), paused)).build();
 
-        assertThat(HealedCore.of(trace, true))
+        assertThat(TraceBuilder.coreOf(trace, true))
                 .hasToString("2 of 3 shards; P1 is kept down by fault 0");
     }
 
@@ -179,19 +178,19 @@ class AllHealthyTest {
         var once = run(three().at(1_000, fault(0, "flapping"), CRASHED, up)).build();
         var twice = run(three().at(1_000, fault(0, "flapping"), CRASHED, up, CRASHED, up)).build();
 
-        assertThat(HealedCore.of(once, true).isWhole()).isTrue();
-        assertThat(HealedCore.of(twice, true))
+        assertThat(TraceBuilder.coreOf(once, true).isWhole()).isTrue();
+        assertThat(TraceBuilder.coreOf(twice, true))
                 .hasToString("2 of 3 shards; P1 is kept down by fault 0");
     }
 
     @Test
     void whoStaysFailedIsKeptOutByTheFaultThatMakesItsRecoveriesFail() {
         var failing = three().at(500, fault(0, "failing-recovery"));
-        assertThat(HealedCore.of(run(failing).build(), true).isWhole()).isTrue();
+        assertThat(TraceBuilder.coreOf(run(failing).build(), true).isWhole()).isTrue();
         var failed =
                 three().at(500, fault(0, "failing-recovery"))
                         .at(1_000, TraceBuilder.failed(P1, StatusReason.CONFIRMED));
-        assertThat(HealedCore.of(run(failed).build(), true))
+        assertThat(TraceBuilder.coreOf(run(failed).build(), true))
                 .hasToString("2 of 3 shards; P1 is kept down by fault 0");
     }
 
@@ -200,6 +199,6 @@ class AllHealthyTest {
         var failed =
                 three().at(500, fault(0, "message-loss"))
                         .at(1_000, TraceBuilder.failed(P1, StatusReason.CONFIRMED));
-        assertThat(HealedCore.of(run(failed).build(), true).isWhole()).isTrue();
+        assertThat(TraceBuilder.coreOf(run(failed).build(), true).isWhole()).isTrue();
     }
 }

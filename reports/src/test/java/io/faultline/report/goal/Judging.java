@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.report.TraceBuilder;
 import io.faultline.report.verdict.Answer;
-import io.faultline.report.verdict.HealedCore;
 import io.faultline.report.verdict.Judgement;
 
 /// Judges runs of nine seconds, whose last fault was over at 2 s, by what is due at 5 s.
@@ -16,7 +15,7 @@ final class Judging {
 
     static Judgement judge(Goal goal, TraceBuilder story) {
         var trace = story.by("end", 9_000).build();
-        var aftermath = new Aftermath(HealedCore.of(trace, true), time(2_000), time(9_000));
+        var aftermath = new Aftermath(TraceBuilder.coreOf(trace, true), time(2_000), time(9_000));
         return goal.judge(trace, aftermath, time(5_000), "");
     }
 

@@ -6,7 +6,6 @@ import static io.faultline.report.goal.Judging.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
@@ -29,7 +28,7 @@ class ProgramsUpTest {
                 .by("zk1", 0, new ProgramStarted(1), new PortOpened(2181), new PortOpened(2888))
                 .by("zk2", 0, new ProgramStarted(1), new PortOpened(2181))
                 .by("client", 0, new ProgramStarted(1), new PortOpened(40_000))
-                .by("faults", 1_000, new FaultInjected(0, "crash", "", List.of()))
+                .by("faults", 1_000, TraceBuilder.injection(0, "crash", "", List.of()))
                 .by("zk1", 1_000, new PortClosed(2181), new PortClosed(2888))
                 .by("zk1", 1_000, new NodeCrashed(new NodeId("zk1")));
     }

@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.observation.Observed.Drained;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.LockCollided;
 import io.faultline.model.observation.Observed.LockGranted;
 import io.faultline.model.observation.Observed.LockReserved;
@@ -81,7 +80,7 @@ class QueueDrainedTest {
     @Test
     void whoIsKeptOutMayWaitForEver() {
         var story =
-                three().at(500, new FaultInjected(0, "failing-recovery", "", List.of(P1)))
+                three().at(500, TraceBuilder.injection(0, "failing-recovery", "", List.of(P1)))
                         .at(1_000, failed(P1, StatusReason.CONFIRMED), new Queued(P1, 1));
         assertThat(judge(GOAL, story).finding())
                 .isEqualTo(

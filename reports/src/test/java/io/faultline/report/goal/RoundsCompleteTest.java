@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.observation.Observed.DownCause;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.RoundBroken;
 import io.faultline.model.observation.Observed.RoundCompleted;
@@ -110,7 +109,7 @@ class RoundsCompleteTest {
 
     @Test
     void nobodyWaitsForWhomAFaultKeepsOut() {
-        var split = new FaultInjected(0, "network-split", "", List.of(P1));
+        var split = TraceBuilder.injection(0, "network-split", "", List.of(P1));
         var story =
                 three().at(500, split, new PartitionDown(P1, DownCause.CUT_OFF))
                         .at(3_000, open(1))

@@ -6,11 +6,9 @@ import static io.faultline.report.TraceBuilder.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.OperationCompleted;
 import io.faultline.report.TraceBuilder;
 import io.faultline.report.verdict.Answer;
-import io.faultline.report.verdict.HealedCore;
 import io.faultline.report.verdict.Judgement;
 
 import org.junit.jupiter.api.Test;
@@ -28,7 +26,7 @@ class ThroughputRestoredTest {
         var story = new TraceBuilder().place(3);
         for (int second = 0; second < SECONDS; second++) {
             if (second == fault) {
-                story.at(1000 * second, new FaultInjected(0, "message-loss", "", List.of(P0)));
+                story.at(1000 * second, TraceBuilder.injection(0, "message-loss", "", List.of(P0)));
             }
             int completed = rate.applyAsInt(second);
             for (int i = 0; i < completed; i++) {
@@ -39,7 +37,7 @@ class ThroughputRestoredTest {
         }
         var trace = story.by("end", 1000 * SECONDS).build();
         var aftermath =
-                new Aftermath(HealedCore.of(trace, true), time(20_000), time(1000 * SECONDS));
+                new Aftermath(TraceBuilder.coreOf(trace, true), time(20_000), time(1000 * SECONDS));
         return new ThroughputRestored().judge(trace, aftermath, time(25_000), "");
     }
 

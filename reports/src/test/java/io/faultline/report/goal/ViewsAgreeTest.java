@@ -13,7 +13,6 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.observation.Observed.DownCause;
-import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.HandlerPlaced;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.PartitionDown;
@@ -98,7 +97,7 @@ class ViewsAgreeTest {
 
     @Test
     void whoIsOnANodeThatIsKeptOutIsNotAsked() {
-        var split = new FaultInjected(0, "network-split", "", List.of(P1));
+        var split = TraceBuilder.injection(0, "network-split", "", List.of(P1));
         var story =
                 two().at(500, split, new PartitionDown(P1, DownCause.CUT_OFF))
                         .by("East", 1_000, suspects(P1))

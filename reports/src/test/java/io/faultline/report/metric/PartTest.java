@@ -71,7 +71,7 @@ class PartTest {
     }
 
     private static FaultInjected injected(int number, String kind, PartitionId partition) {
-        return new FaultInjected(number, kind, "", List.of(partition));
+        return TraceBuilder.injection(number, kind, "", List.of(partition));
     }
 
     @ParameterizedTest
@@ -110,7 +110,7 @@ class PartTest {
                 "phase.rebalancing{outcome:failed}             | 0 |    0",
             })
     void aPartOfALatencyHasItsSamplesOnly(String part, long samples, long max) {
-        var measured = (Samples) Part.parse(part).of(trace(), FRAME);
+        var measured = (Samples) TraceBuilder.measure(Part.parse(part), trace(), FRAME);
 
         assertThat(measured.count()).isEqualTo(samples);
         assertThat(measured.value(Statistic.Plain.MAX).orElse(0)).isEqualTo(max * 1e6);
@@ -126,7 +126,8 @@ class PartTest {
         "attempts{region:us}, 0",
     })
     void aPartOfACountCountsThatOnly(String part, long count) {
-        assertThat(Part.parse(part).of(trace(), FRAME)).isEqualTo(new Tally(count));
+        assertThat(TraceBuilder.measure(Part.parse(part), trace(), FRAME))
+                .isEqualTo(new Tally(count));
     }
 
     @Test
@@ -137,7 +138,9 @@ class PartTest {
     }
 
     private static double health(String phase) {
-        return ((Ratio) Part.parse("health.ratio{during:" + phase + "}").of(trace(), FRAME))
+        return ((Ratio)
+                        TraceBuilder.measure(
+                                Part.parse("health.ratio{during:" + phase + "}"), trace(), FRAME))
                 .share();
     }
 
@@ -150,11 +153,11 @@ class PartTest {
                         .at(7_000, suspected(P1, StatusReason.HEARTBEAT_MISS))
                         .build();
 
-        assertThat(Part.parse("peak.unhealthy{during:warmup}").of(trace, FRAME))
+        assertThat(TraceBuilder.measure(Part.parse("peak.unhealthy{during:warmup}"), trace, FRAME))
                 .isEqualTo(new Most(0));
-        assertThat(Part.parse("peak.unhealthy{during:quiet}").of(trace, FRAME))
+        assertThat(TraceBuilder.measure(Part.parse("peak.unhealthy{during:quiet}"), trace, FRAME))
                 .isEqualTo(new Most(1));
-        assertThat(Part.parse("peak.unhealthy{during:verify}").of(trace, FRAME))
+        assertThat(TraceBuilder.measure(Part.parse("peak.unhealthy{during:verify}"), trace, FRAME))
                 .isEqualTo(new Most(2));
     }
 
@@ -171,7 +174,10 @@ class PartTest {
                 Tag.DURING.choices().stream()
                         .map(phase -> new Part(metric, Map.of(Tag.DURING, phase)))
                         .map(part ->
-                                part.of(result.trace(), new Frame(result.phases(), FRAME.map())))
+                                TraceBuilder.measure(
+                                        part,
+                                        result.trace(),
+                                        new Frame(result.phases(), FRAME.map())))
                         .toList();
         var whole = metric.of(result.trace());
         var merged = Measurement.merge(parts);
@@ -200,7 +206,9 @@ class PartTest {
                     && !(tag == Tag.BY && metric.family() == Family.SHARE)
                     && tag != Tag.ROLE) {
                 var part = new Part(metric, Map.of(tag, "nowhere"));
-                var found = part.of(result.trace(), new Frame(result.phases(), FRAME.map()));
+                var found =
+                        TraceBuilder.measure(
+                                part, result.trace(), new Frame(result.phases(), FRAME.map()));
 
                 assertThat(found.isEmpty() || found.value(Statistic.Plain.VALUE).orElse(1) == 0)
                         .as(part.name())

@@ -44,7 +44,8 @@ class ProgramMetricsTest {
     }
 
     private Measurement measurement(String part) {
-        return Part.parse(part).of(trace.build(), UNFINISHED_RUN_FRAME.endedAt(END));
+        return TraceBuilder.measure(
+                Part.parse(part), trace.build(), UNFINISHED_RUN_FRAME.endedAt(END));
     }
 
     private List<Long> sampleMillis(String part) {
@@ -142,7 +143,9 @@ class ProgramMetricsTest {
         addOutputLine("client", 1_000, "call 1: write x 1");
         addOutputLine("server", 30_000, "still working");
 
-        assertThat(Part.parse("requests.failed").of(trace.build(), UNFINISHED_RUN_FRAME))
+        assertThat(
+                        TraceBuilder.measure(
+                                Part.parse("requests.failed"), trace.build(), UNFINISHED_RUN_FRAME))
                 .isEqualTo(new Tally(0));
         assertThat(measurement("requests.failed")).isEqualTo(new Tally(1));
     }

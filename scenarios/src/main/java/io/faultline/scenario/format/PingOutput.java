@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
 final class PingOutput implements LatencyFormat {
 
     /// A reply has `ttl=`, the English `time`, or three named numbers. Its time is the number with
-    /// a unit. A duplicate has a remark such as `(DUP!)`.
+    /// a unit of a few letters. A duplicate has a remark such as `(DUP!)`.
     private static final Pattern REPLY =
             Pattern.compile(
                     "(?im)^(?!.*(?:DUP!|[!！][)）]))"
                             + "(?=.*(?:\\bttl=|\\btime[=<]|[:：] ?\\S+=\\d+ \\S+=\\d+ \\S+=))"
                             + ".*?[=<]\\h*(\\d+(?:[.,]\\d+)?)\\h*"
-                            + "(?:ms\\b|\\p{L}++(?:\\h+ttl=\\d+\\h*|[^=<\\n]*+)$)");
+                            + "(?:ms\\b|\\p{L}{1,4}+(?:\\h+ttl=\\d+)?\\h*(?:[(（].*)?$)");
 
     @Override
     public boolean recognises(String beginning) {

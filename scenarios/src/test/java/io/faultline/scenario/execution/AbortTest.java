@@ -9,6 +9,7 @@ import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.report.Result;
+import io.faultline.report.TraceBuilder;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Metrics;
 import io.faultline.report.verdict.Answer;
@@ -287,7 +288,7 @@ class AbortTest {
             for (var measured : scenario.thresholds().entrySet()) {
                 var part = Judge.part(measured.getKey());
                 var condition = measured.getValue().getFirst();
-                var found = part.of(simulation.trace(), Judge.frame(scenario));
+                var found = TraceBuilder.measure(part, simulation.trace(), Judge.frame(scenario));
                 if (!phases.at(condition.delayAbortEval()).isAfter(seconds(second))
                         && Threshold.parse(part, condition.threshold()).judge(found).answer()
                                 == Answer.VIOLATED) {

@@ -8,6 +8,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.report.TraceBuilder;
 import io.faultline.report.invariant.history.ClientHistory;
 
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ import java.util.Optional;
 /// What led to something that a program has printed.
 class ProgramCausesTest {
 
-    private static final FaultInjected CRASH = new FaultInjected(0, "crash", "", List.of());
+    private static final FaultInjected CRASH = TraceBuilder.injection(0, "crash", "", List.of());
 
     /// What led to the answer of a look at what was written before a crash.
     private static CausalChain causalChain(String found) {

@@ -161,4 +161,15 @@ class PingOutputTest extends ToolOutputFixture {
         assertThat(errorOf("3 packets transmitted, 0 received, 100% packet loss"))
                 .startsWith("has no reply");
     }
+
+    @Test
+    void aTableThatMentionsATtlIsNoPing() {
+        var series =
+                read(
+                        "setting,milliseconds\n"
+                                + "ttl=30 wait=10 leader killed,23\n"
+                                + "ttl=30 wait=10 leader killed,28\n");
+
+        assertThat(millisOf(series)).containsExactly(23.0, 28.0);
+    }
 }

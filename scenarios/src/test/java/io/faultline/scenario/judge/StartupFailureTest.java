@@ -17,7 +17,7 @@ import java.util.List;
 /// Which programs never got to work.
 class StartupFailureTest {
 
-    private static final FaultInjected FAULT = new FaultInjected(0, "crash", "", List.of());
+    private static final FaultInjected FAULT = TraceBuilder.injection(0, "crash", "", List.of());
 
     /// A program has ended with an error.
     private static TraceBuilder failedTrace() {
