@@ -183,6 +183,7 @@ class FormatsTest {
                         .map(m -> m.group(1))
                         .filter(name -> !name.equals("ground")) // here, a fault led to it
                         .filter(name -> !name.equals("mechanism")) // here, nothing spread
+                        .filter(name -> !name.matches("hints|cycle")) // here, a check is violated
                         .toList();
         assertThat(fields.values().keySet()).containsExactlyInAnyOrderElementsOf(names);
     }
