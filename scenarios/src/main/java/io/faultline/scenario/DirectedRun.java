@@ -110,7 +110,8 @@ public final class DirectedRun implements AutoCloseable {
             throw new IllegalStateException(
                     isOver
                             ? "the run is over"
-                            : "a condition or a call cannot take a step of its own run");
+                            : "a condition or a call cannot take a step of the run that evaluates"
+                                    + " it");
         }
         isInStep = true;
         try {

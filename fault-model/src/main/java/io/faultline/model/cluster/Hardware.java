@@ -66,6 +66,18 @@ public final class Hardware {
         return incoming;
     }
 
+    /// The longest jam of one port of a machine.
+    public record FullPort(String machine, boolean isOutgoing, Port.Jam jam) {}
+
+    /// Empty without a bandwidth.
+    public Stream<FullPort> longestJams() {
+        return outgoing == null
+                ? Stream.empty()
+                : Stream.concat(
+                        outgoing.longestJam().map(it -> new FullPort(name, true, it)).stream(),
+                        incoming.longestJam().map(it -> new FullPort(name, false, it)).stream());
+    }
+
     /// @return makes it as much faster again
     public Runnable slowNetwork(double factor, Runnable felt) {
         var ends = List.of(outgoing.slow(factor, felt), incoming.slow(factor, felt));

@@ -6,6 +6,7 @@ import io.faultline.model.Turn;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ public final class Port {
     private final Map<String, Load> loads = new TreeMap<>();
 
     private long busySince;
+    private Jam longest;
     private int resets;
 
     private record Slowdown(double factor, Runnable felt) {}
@@ -47,6 +49,13 @@ public final class Port {
     /// @param heaviest the messages that have taken most of that time, or will
     public record Congestion(long since, Load heaviest, boolean isSlowed) {}
 
+    /// A period in which it was never idle, and carried the messages of several methods.
+    public record Jam(Congestion congestion, long until) {
+        public long nanos() {
+            return until - congestion.since;
+        }
+    }
+
     Port(Simulation simulation, Bandwidth bandwidth) {
         this.simulation = simulation;
         this.bandwidth = bandwidth;
@@ -56,7 +65,7 @@ public final class Port {
 
     /// Carries a message. If the machine fails first, the remaining calls are not made.
     ///
-    /// @param isBulk whether it has a connection of its own
+    /// @param isBulk whether it has a separate connection
     /// @param begins runs when its first byte passes
     /// @param ends runs when its last byte has
     public void carry(String method, long bytes, boolean isBulk, Runnable begins, Runnable ends) {
@@ -86,6 +95,7 @@ public final class Port {
                     if (isLarge && --largeMessages == 0) {
                         bulk.resume();
                     }
+                    noteJam();
                     ends.run();
                 }));
     }
@@ -100,12 +110,25 @@ public final class Port {
                 });
     }
 
+    private void noteJam() {
+        long now = simulation.localClock();
+        if (loads.size() > 1 && (longest == null || now - busySince > longest.nanos())) {
+            longest = new Jam(sinceIdle(), now);
+        }
+    }
+
+    public Optional<Jam> longestJam() {
+        return Optional.ofNullable(longest);
+    }
+
     /// Empty while it is idle.
     public Optional<Congestion> congestion() {
-        return loads.values().stream()
-                .filter(_ -> server.hasQueue())
-                .max(Comparator.comparingLong(Load::bytes))
-                .map(it -> new Congestion(busySince, it, !slowdowns.isEmpty()));
+        return server.hasQueue() && !loads.isEmpty() ? Optional.of(sinceIdle()) : Optional.empty();
+    }
+
+    private Congestion sinceIdle() {
+        var heaviest = Collections.max(loads.values(), Comparator.comparingLong(Load::bytes));
+        return new Congestion(busySince, heaviest, !slowdowns.isEmpty());
     }
 
     /// @return makes it as much faster again

@@ -2,10 +2,12 @@ package io.faultline.model.entity;
 
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.Hardware;
 
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
@@ -18,12 +20,14 @@ import java.util.SortedSet;
 /// @param membership the hosts that were spares or have left, and whether they are members now
 /// @param unreachedHandlers the user's methods that have handled no message
 /// @param workers of the replicas of bundled services
+/// @param fullestPort the one with the longest jam
 public record EntityActivity(
         SortedMap<String, List<String>> groups,
         Map<String, Map<String, CallCounts>> calls,
         SortedMap<String, Boolean> membership,
         SortedSet<String> unreachedHandlers,
-        List<WorkerLoad> workers) {
+        List<WorkerLoad> workers,
+        Optional<Hardware.FullPort> fullestPort) {
 
     /// Whether a host has not joined the system, or has left it.
     public boolean isAbsent(String host) {
@@ -38,7 +42,8 @@ public record EntityActivity(
                         Map.of(),
                         Collections.emptySortedMap(),
                         Collections.emptySortedSet(),
-                        List.of())
+                        List.of(),
+                        Optional.empty())
                 : recorded.getFirst().value();
     }
 }

@@ -153,7 +153,7 @@ public final class Recovery<T extends NodeEntity> {
                     succeeds(progress, Optional.empty(), () -> owner.loop().sleep(pause))
                             && attempt(peer, progress);
         }
-        // Whoever has cancelled it may have taken the peer back already.
+        // The code that cancelled it may have taken the peer back already.
         if (!progress.isCancelled) {
             owner.beliefs().state(peer, hasRecovered ? Belief.HEALTHY : Belief.FAILED);
         }

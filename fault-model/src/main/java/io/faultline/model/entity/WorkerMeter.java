@@ -2,6 +2,7 @@ package io.faultline.model.entity;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,6 +17,8 @@ final class WorkerMeter {
     private boolean isExhausted;
     private int queue;
     private long since;
+    private WorkerLoad.Kills kills;
+    private WorkerLoad.ColdCache cache;
 
     private static final class Tally {
         final Map<String, Long> nanosByWait = new TreeMap<>();
@@ -45,6 +48,21 @@ final class WorkerMeter {
         workersByWait.merge(what, change, (one, other) -> one + other == 0 ? null : one + other);
     }
 
+    void noteKill(int probes, Duration timeout) {
+        kills =
+                kills == null
+                        ? new WorkerLoad.Kills(host.deployment().now(), 1, probes, timeout)
+                        : new WorkerLoad.Kills(
+                                kills.firstNanos(), kills.count() + 1, probes, timeout);
+    }
+
+    void noteColdLookup(boolean isMiss, double usualMisses) {
+        var before = cache == null ? new WorkerLoad.ColdCache(0, 0, usualMisses) : cache;
+        cache =
+                new WorkerLoad.ColdCache(
+                        before.requests() + 1, before.misses() + (isMiss ? 1 : 0), usualMisses);
+    }
+
     private void advance() {
         long now = host.deployment().now();
         while (isExhausted && since < now) {
@@ -69,6 +87,12 @@ final class WorkerMeter {
                                 it.exhaustedNanos,
                                 it.longestQueue,
                                 new TreeMap<>(it.nanosByWait))));
-        return new WorkerLoad(host.group().name(), host.toString(), workers, copy);
+        return new WorkerLoad(
+                host.group().name(),
+                host.toString(),
+                workers,
+                copy,
+                Optional.ofNullable(kills),
+                Optional.ofNullable(cache));
     }
 }

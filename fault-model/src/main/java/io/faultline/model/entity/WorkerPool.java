@@ -54,6 +54,11 @@ public final class WorkerPool {
         meter.noteWait(WorkerLoad.OWN_WORK, -1);
     }
 
+    /// Records a request to a cache that has not filled up since a restart.
+    public void noteColdLookup(boolean isMiss, double usualMisses) {
+        meter.noteColdLookup(isMiss, usualMisses);
+    }
+
     /// Runs code in which a worker waits for something, and records that if the entity has workers.
     public static <T, E extends Exception> T waitFor(
             NodeEntity owner, String what, Calls<T, E> wait) throws E {
@@ -93,6 +98,7 @@ public final class WorkerPool {
                                                 "restarted after %s failed liveness probes"
                                                         .formatted(limit),
                                                 true);
+                                        meter.noteKill(limit, timeout);
                                         owner.exit();
                                     }
                                     probe(period, timeout, limit, isAlive ? 0 : failures + 1);

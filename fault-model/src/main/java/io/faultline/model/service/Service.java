@@ -22,8 +22,8 @@ public class Service extends Tier {
     private final WorkerPool workers;
     private final Callees callees;
 
-    /// The entries that its cache lacks; null while that is full.
-    private BitSet missing;
+    /// The entries that its cache lacks.
+    private final BitSet missing = new BitSet();
 
     /// The keys of `faultline.Service`.
     public record Settings(
@@ -80,7 +80,6 @@ public class Service extends Tier {
                         this::uptime,
                         this::random);
         if (settings.hitRate().isPresent() && !ScenarioClock.isFirstStart(this)) {
-            missing = new BitSet();
             missing.set(0, settings.entries());
         }
         settings.livenessPeriod()
@@ -110,14 +109,21 @@ public class Service extends Tier {
 
     /// Only a successful call fills an entry.
     private void callUnlessCached(Optional<Duration> deadline) throws RefusedException {
-        if (settings.hitRate().isEmpty()
-                || random().nextDouble() >= settings.hitRate().get().value()) {
+        if (settings.hitRate().isEmpty()) {
             callees.call(deadline);
             return;
         }
-        int entry = random().nextInt(settings.entries());
-        if (missing != null && missing.get(entry)) {
+        double hitRate = settings.hitRate().get().value();
+        boolean isCacheable = random().nextDouble() < hitRate;
+        int entry = isCacheable ? random().nextInt(settings.entries()) : 0;
+        boolean isMiss = !isCacheable || missing.get(entry);
+        if (!missing.isEmpty()) {
+            workers.noteColdLookup(isMiss, 1 - hitRate);
+        }
+        if (isMiss) {
             callees.call(deadline);
+        }
+        if (isMiss && isCacheable) {
             missing.clear(entry);
         }
     }

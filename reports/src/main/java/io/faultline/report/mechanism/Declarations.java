@@ -9,7 +9,6 @@ import io.faultline.model.observation.EntityObserved.BeliefChanged;
 import io.faultline.model.observation.EntityObserved.MessageReceived;
 import io.faultline.model.observation.EntityObserved.TimerFired;
 import io.faultline.report.belief.BeliefHistory;
-import io.faultline.report.text.Quantity;
 
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +18,6 @@ record Declarations(HostRun run, BeliefHistory beliefs) {
 
     /// A message that a declaration has caused is this few causes away from it.
     private static final int MAX_HOPS = 4;
-
-    private static final long BYTES_PER_MEGABYTE = 1_000_000;
 
     /// Whether an entry declares a host failed that was up and reachable throughout its silence.
     boolean isFalse(int entry) {
@@ -79,18 +76,12 @@ record Declarations(HostRun run, BeliefHistory beliefs) {
         var believer = run.trace().get(first).actor();
         var mechanism =
                 Mechanism.of(
-                                "The heartbeats of %s waited at the %s port of %s, behind %s of %s with %s MB in all."
+                                "The heartbeats of %s waited at the %s port of %s, behind %s."
                                         .formatted(
                                                 peer(first),
                                                 jam.isOutgoing() ? "outgoing" : "incoming",
                                                 jam.machine(),
-                                                Quantity.count(load.messages(), "transfer"),
-                                                load.method(),
-                                                Quantity.count(
-                                                        Math.max(
-                                                                1,
-                                                                load.bytes()
-                                                                        / BYTES_PER_MEGABYTE))),
+                                                Bottlenecks.describe(load)),
                                 "So %s got none %s, and declared it failed although it was up."
                                         .formatted(believer, silence(first)))
                         .blaming("concurrency", "maxConcurrent", "network.bulk")

@@ -30,7 +30,7 @@ record ExhaustedWorkers(HostRun run) {
 
     private static final int MAX_SERVICES = 3;
 
-    /// The longest unbroken period of a replica, in seconds; `to` is exclusive.
+    /// An unbroken period of a replica, in seconds; `to` is exclusive.
     private record Period(WorkerLoad load, int from, int to) {
         Stream<WorkerLoad.Second> seconds() {
             return load.seconds().subMap(from, to).values().stream();
@@ -42,7 +42,7 @@ record ExhaustedWorkers(HostRun run) {
         var activity = EntityActivity.in(run.trace());
         var byService =
                 activity.workers().stream()
-                        .flatMap(it -> longestPeriod(it, afterNanos).stream())
+                        .flatMap(it -> firstPeriod(it, afterNanos).stream())
                         .sorted(Comparator.comparingInt(Period::from))
                         .collect(
                                 Collectors.groupingBy(
@@ -55,7 +55,7 @@ record ExhaustedWorkers(HostRun run) {
                 .reduce(Mechanism::followedBy);
     }
 
-    private static Optional<Period> longestPeriod(WorkerLoad load, long afterNanos) {
+    private static Optional<Period> firstPeriod(WorkerLoad load, long afterNanos) {
         var periods = new ArrayList<Period>();
         load.seconds()
                 .forEach((second, it) -> {
@@ -69,7 +69,7 @@ record ExhaustedWorkers(HostRun run) {
                 });
         return periods.stream()
                 .filter(it -> it.to - it.from >= MIN_SECONDS && it.to * SECOND > afterNanos)
-                .max(Comparator.comparingInt(it -> it.to - it.from));
+                .findFirst();
     }
 
     /// @param periods of the replicas of one service

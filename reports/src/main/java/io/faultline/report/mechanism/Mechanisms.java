@@ -116,11 +116,14 @@ public final class Mechanisms {
             return Optional.empty();
         }
         var run = new HostRun(trace, timeline, clients);
-        var workers =
-                covers(finding)
-                        ? new ExhaustedWorkers(run).explain(finding.from().nanos())
-                        : Optional.<Mechanism>empty();
-        return Stream.concat(inEntities(finding, run).stream(), workers.stream())
+        var own = inEntities(finding, run);
+        // The mechanism of a cascade names the transfer itself.
+        if (!covers(finding)
+                || own.flatMap(Mechanism::lead).orElse(null) instanceof Mechanism.Blocker) {
+            return own;
+        }
+        return Stream.concat(
+                        own.stream(), new Bottlenecks(run).explain(finding.from().nanos()).stream())
                 .reduce(Mechanism::followedBy);
     }
 
@@ -133,7 +136,7 @@ public final class Mechanisms {
         if (model.isEmpty()) {
             return check.concern() == Concern.SAFETY
                     ? Optional.empty()
-                    : new ExhaustedWorkers(new HostRun(trace, timeline, clients)).explain(0);
+                    : new Bottlenecks(new HostRun(trace, timeline, clients)).explain(0);
         }
         if (check.is(CheckKind.THRESHOLD)) {
             return thresholds.get().stream()

@@ -34,7 +34,7 @@ final class Stall {
     /// The steps of one kind between the same entities.
     ///
     /// @param second shows the cycle once it has settled
-    record Repetition(Step second, SimTime until, int count) {}
+    record Repetition(Step second, SimTime from, SimTime until, int count) {}
 
     private record StepKind(Step.Type type, String lane, String sender, String label) {
 
@@ -48,10 +48,13 @@ final class Stall {
     private static final class Occurrences {
         int count;
         int secondIndex;
+        long firstTime;
         long lastTime;
 
         void add(Step step) {
-            count++;
+            if (count++ == 0) {
+                firstTime = step.time();
+            }
             lastTime = step.time();
             if (count == 2) {
                 secondIndex = step.index();
@@ -60,7 +63,8 @@ final class Stall {
 
         Repetition toRepetition(EntityDetails.Messages messages) {
             var second = Step.of(messages.trace().get(secondIndex), messages.actorsByNode());
-            return new Repetition(second.orElseThrow(), new SimTime(lastTime), count);
+            return new Repetition(
+                    second.orElseThrow(), new SimTime(firstTime), new SimTime(lastTime), count);
         }
     }
 
@@ -178,11 +182,12 @@ final class Stall {
         var lines = new ArrayList<Line>();
         for (var it : cycle) {
             var text =
-                    "%s (%s, until %s)"
+                    "%s (%s from %s to %s)"
                             .formatted(
                                     MessageSequence.shorten(it.second.description(details)),
                                     Quantity.count(it.count, "time"),
-                                    Quantity.inMilliseconds(it.until.toString()));
+                                    Quantity.instant(it.from.nanos()),
+                                    Quantity.instant(it.until.nanos()));
             lines.add(new Line(it.second.index(), it.second.entry().time(), "", text));
         }
         return new Lines(lines, 0);

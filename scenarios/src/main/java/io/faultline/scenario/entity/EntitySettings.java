@@ -35,7 +35,7 @@ public record EntitySettings(
                 Duration restartAfter,
         @Setting(
                         "makes this entry a version of another, to which a restart can switch;"
-                                + " default: it has entities of its own")
+                                + " default: it has separate entities")
                 Optional<String> versionOf,
         @RemainingKeys @Setting("the value of the constructor's parameter with this name")
                 Map<String, Argument> parameters) {

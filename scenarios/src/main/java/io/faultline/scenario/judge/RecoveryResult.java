@@ -3,6 +3,7 @@ package io.faultline.scenario.judge;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
 import io.faultline.report.diagnosis.Awaiting;
+import io.faultline.report.diagnosis.GoodputCollapse;
 import io.faultline.report.program.LastingOutage;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.Interval;
@@ -132,7 +133,7 @@ public record RecoveryResult(RecoveryCheck recovery) {
         return value.isEmpty() ? "" : ", %s: %s".formatted(key, value);
     }
 
-    /// The clients whose calls still fail at the deadline.
+    /// The clients whose calls still fail at the deadline, or whose goodput stays low to the end.
     public List<LastingOutage> lastingOutages() {
         var outages = new ArrayList<LastingOutage>();
         for (var it :
@@ -146,6 +147,14 @@ public record RecoveryResult(RecoveryCheck recovery) {
                         new LastingOutage(
                                 it.host(),
                                 new Interval(recovery.deadline.calmSince(), it.period().to())));
+            }
+        }
+        for (var finding : recovery.run.diagnosisFindings()) {
+            if (outages.isEmpty()
+                    && finding.isCertain()
+                    && finding.certificate() instanceof GoodputCollapse.Collapse) {
+                var span = new Interval(finding.from().nanos(), finding.to().nanos());
+                recovery.run.callers().forEach(it -> outages.add(new LastingOutage(it, span)));
             }
         }
         return outages;

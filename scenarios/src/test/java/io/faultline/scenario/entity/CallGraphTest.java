@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.faultline.model.history.AttemptSeries;
 import io.faultline.model.history.AttemptSeries.Attempt;
+import io.faultline.report.TextSummary;
 import io.faultline.report.page.HtmlReport;
+import io.faultline.report.timeline.Life;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Sketch;
@@ -200,6 +202,34 @@ class CallGraphTest {
                                 .stream()
                                 .anyMatch(it -> it.contains("3 failed liveness probes")))
                 .isEqualTo(restarts);
+    }
+
+    @Test
+    void aRestartLoopNamesTheProbeAndTheColdCacheAndHasNoEndOfItsOutage() throws IOException {
+        var result =
+                graph(
+                                "rate: 20/s, calls: web, timeout: 10s",
+                                "web: workers: 4, serviceTime: 20ms, hitRate: 90%, entries: 100,"
+                                    + " calls: db, timeout: 10s, livenessPeriod: 2s, restartAfter:"
+                                    + " 5s",
+                                "db: workers: 8, serviceTime: 300ms..600ms")
+                        .chaos("20s")
+                        .quiet("80s")
+                        .fault("{ during: 7s..15s, slow-node: { nodes: [web], factor: 15 } }")
+                        .never("metastable")
+                        .run()
+                        .result();
+        long kills = result.timeline().lives("web").stream().filter(Life::hasFailed).count();
+        assertThat(kills).isGreaterThan(3);
+        assertThat(String.join(" ", result.mechanism().orElseThrow().lines()))
+                .contains(
+                        "web was restarted " + kills + " times",
+                        "3 liveness probes",
+                        "emptied the cache of web");
+        var text = new StringBuilder();
+        new TextSummary(false).print(result, text);
+        assertThat(text)
+                .contains("not seen", "longest outage at least", "(" + kills + " times in total)");
     }
 
     @Test

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Entities on one machine share its processor, disk, network and fate.
+/// Entities on one machine share its processor, disk and network, and fail with it.
 class SharedMachinesTest {
     record Snapshot(long bytes) implements Sized {}
 
@@ -54,6 +54,10 @@ class SharedMachinesTest {
 
         public void tell(Worker peer, long bytes) {
             peer.hear(new Snapshot(bytes));
+        }
+
+        public void ask(Worker peer) {
+            peer.version();
         }
 
         public void hear(Snapshot data) {
@@ -159,6 +163,29 @@ class SharedMachinesTest {
                                         it.subList(0, 3)
                                                 .forEach(each -> each.ship(it.get(3), 10_000_000))))
                 .containsExactly("1020 e4", "2020 e4", "3020 e4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50000000, true", "10000000, false"})
+    void aFailureNamesTheTransferThatFilledAPortForLong(long bytes, boolean isNamed) {
+        var run =
+                LINKED.with("entities.e.callTimeout", "1m")
+                        .threshold("method.latency", "max<1ms")
+                        .start();
+        var sender = run.entity("e1", Worker.class);
+        var receiver = run.entity("e2", Worker.class);
+        run.send(() -> {
+            sender.ship(receiver, bytes);
+            sender.tell(receiver, 1);
+            sender.ask(receiver);
+        });
+        var result = run.finish().result();
+        assertThat(result.verdict().answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(result.mechanism().map(it -> it.lines().getFirst()).orElse(""))
+                .matches(
+                        isNamed
+                                ? ".* port of m., behind 1 transfer of take with 50 MB in all."
+                                : "");
     }
 
     @Test
