@@ -28,6 +28,9 @@ public record Headline(Result result, List<ThreadFailure> failures) {
     /// The most characters in the first line of a verdict.
     public static final int MAX_LENGTH = 160;
 
+    /// The same on a page, which wraps it.
+    public static final int MAX_PAGE_LENGTH = 400;
+
     /// The cost is left out before what failed gets shorter than this.
     private static final int MIN_REASON = 40;
 

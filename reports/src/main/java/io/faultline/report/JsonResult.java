@@ -54,9 +54,11 @@ public record JsonResult() implements Report {
                         "grave",
                         Finding.grave(result.findings(), outcome.clock()).stream()
                                 .map(Finding::label))
+                .withUnlessEmpty(
+                        "violated", verdict.violations().stream().map(Judgement::name).toList())
+                .with("replay", result.replay())
                 .with("mechanism", result.mechanism().map(Mechanism::lines))
                 .with("impact", result.impact())
-                .with("replay", result.replay())
                 .with(
                         "run",
                         new JsonObject()

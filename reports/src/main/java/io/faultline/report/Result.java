@@ -10,6 +10,8 @@ import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.history.DiskLoss;
+import io.faultline.model.observation.EntityObserved.BeliefChanged;
+import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.belief.BeliefHistory;
 import io.faultline.report.course.Authority;
 import io.faultline.report.diagnosis.Diagnosis;
@@ -32,6 +34,7 @@ import io.faultline.report.program.PassingRuns;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.sequence.EntityDetails;
 import io.faultline.report.sequence.MessageSequence;
+import io.faultline.report.timeline.Culprits;
 import io.faultline.report.timeline.Phases;
 import io.faultline.report.timeline.RunTimeline;
 import io.faultline.report.verdict.Answer;
@@ -45,6 +48,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -186,7 +190,12 @@ public record Result(
     public Optional<MessageSequence> messageSequence() {
         return entityDetails
                 .filter(_ -> trace.size() > 0)
-                .map(it -> new MessageSequence(it, verdict, clientHistory));
+                .map(it ->
+                        new MessageSequence(
+                                it,
+                                verdict,
+                                clientHistory,
+                                mechanism().filter(found -> !found.entries().isEmpty())));
     }
 
     /// The same result without the violations of other checks, so that all it says is about one.
@@ -304,6 +313,25 @@ public record Result(
                                 .flatMap(this::mechanism))
                 .or(() -> mechanisms.of(check, findings))
                 .or(() -> behindObservation(check));
+    }
+
+    /// The hosts or shards that its mechanism and its violated check name.
+    public Culprits culprits() {
+        var names = new LinkedHashSet<String>();
+        mechanism().ifPresent(it -> names.addAll(it.hosts()));
+        reason().ifPresent(check -> {
+            names.addAll(check.hosts());
+            check.witness()
+                    .ifPresent(it ->
+                            names.add(
+                                    switch (trace.get(it).what()) {
+                                        case StatusChanged change -> change.partition().toString();
+                                        case BeliefChanged belief -> belief.peer();
+                                        default -> trace.get(it).actor();
+                                    }));
+        });
+        return new Culprits(
+                names.stream().limit(Culprits.MAX_NAMES).toList(), mechanisms.busyPeriods());
     }
 
     /// A missing observation has no time, so only the single failure of a run can explain it. An

@@ -65,7 +65,12 @@ public record TermDefinitions(Map<String, String> extraDefinitions) {
                     default -> check.name();
                 };
         var shown = check.kind() == CheckKind.TOLERATES ? check.name() : check.label();
-        writeExpandableTerm(shown, definitionOf(term), html);
+        // The definition is that of the failure, which must not read as a statement about the run.
+        writeExpandableTerm(
+                shown,
+                definitionOf(term)
+                        .map(it -> check.kind() == CheckKind.NEVER ? "Violated if: " + it : it),
+                html);
     }
 
     private static void writeExpandableTerm(String name, Optional<String> meaning, Html html) {

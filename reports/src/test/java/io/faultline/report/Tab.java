@@ -124,6 +124,15 @@ public final class Tab implements AutoCloseable {
         return runPageCheck("cutOff()");
     }
 
+    public List<String> overlappingLabels() {
+        return runPageCheck("overlapping()");
+    }
+
+    /// The values of an expression that yields a list of texts.
+    public List<String> texts(String script) {
+        return runPageCheck(script);
+    }
+
     /// Texts that stand out too little from what is behind them: less than 4.5 to 1.
     public List<String> lowContrastTexts() {
         int height = evaluate("document.documentElement.scrollHeight").intValue();

@@ -132,3 +132,22 @@ function faint(least) {
   }
   return [...found];
 }
+
+// The labels of a drawing that cover each other.
+function overlapping() {
+  const found = [];
+  const labels = new Map();
+  for (const text of texts()) {
+    const drawing = text.parentElement.closest(":not(svg, svg *) > svg");
+    if (drawing) labels.set(drawing, [...labels.get(drawing) || [], { text, box: boxOf(text) }]);
+  }
+  for (const all of labels.values()) {
+    all.forEach((one, i) => all.slice(i + 1).forEach(other => {
+      const across = Math.min(one.box.right, other.box.right) - Math.max(one.box.left, other.box.left);
+      const down = Math.min(one.box.bottom, other.box.bottom) - Math.max(one.box.top, other.box.top);
+      // A line's box is about a third higher than its letters.
+      if (across > 1 && down > one.box.height / 3) found.push(describe(one.text.parentElement, one.text.data) + " overlaps \"" + other.text.data + "\"");
+    }));
+  }
+  return found;
+}

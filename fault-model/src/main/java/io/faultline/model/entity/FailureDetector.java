@@ -170,6 +170,7 @@ public final class FailureDetector<T extends NodeEntity> {
     public FailureDetector<T> quorum(int size) {
         Require.atLeast(1, "the size of a quorum", size);
         quorumSize = size;
+        owner.host().deployment().silences().noteQuorum(size);
         stateQuorum();
         return this;
     }

@@ -1,5 +1,6 @@
 package io.faultline.model.entity;
 
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 
@@ -8,5 +9,6 @@ import java.util.SortedMap;
 ///
 /// @param nanosByGroup by the group of the sender
 /// @param timeout the silence after which a [FailureDetector] declares a failure, if that is fixed
-
-public record HeartbeatGaps(SortedMap<String, long[]> nanosByGroup, OptionalLong timeout) {}
+/// @param quorum how many live peers the detectors require, if they agree
+public record HeartbeatGaps(
+        SortedMap<String, long[]> nanosByGroup, OptionalLong timeout, OptionalInt quorum) {}

@@ -30,6 +30,7 @@ final class SilenceRecorder {
 
     private final Map<String, Gaps> gapsByGroup = new TreeMap<>();
     private final SortedSet<Long> timeouts = new TreeSet<>();
+    private final SortedSet<Integer> quorums = new TreeSet<>();
     private boolean hasDeclaredFailure;
     private long longestDelay;
 
@@ -58,6 +59,10 @@ final class SilenceRecorder {
             gaps.nanos = Arrays.copyOf(gaps.nanos, 2 * gaps.count);
         }
         gaps.nanos[gaps.count++] = nanos;
+    }
+
+    void noteQuorum(int size) {
+        quorums.add(size);
     }
 
     void noteTimeout(Duration timeout) {
@@ -136,6 +141,7 @@ final class SilenceRecorder {
                 (group, gaps) -> byGroup.put(group, Arrays.copyOf(gaps.nanos, gaps.count)));
         return new HeartbeatGaps(
                 byGroup,
-                timeouts.size() == 1 ? OptionalLong.of(timeouts.first()) : OptionalLong.empty());
+                timeouts.size() == 1 ? OptionalLong.of(timeouts.first()) : OptionalLong.empty(),
+                quorums.size() == 1 ? OptionalInt.of(quorums.first()) : OptionalInt.empty());
     }
 }

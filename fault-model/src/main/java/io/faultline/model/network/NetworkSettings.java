@@ -45,7 +45,7 @@ public record NetworkSettings(
                                 + " receives; default: unlimited")
                 Optional<Bandwidth> bandwidth,
         @Setting(
-                        "the methods whose messages have a connection of their own, so that no"
+                        "the methods whose messages have a separate connection, so that no"
                                 + " other message waits behind them; default: none")
                 Optional<List<String>> bulk,
         @Setting(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -169,6 +170,16 @@ public final class BeliefHistory {
         return Annotation.in(trace, HeartbeatGaps.class).stream()
                 .flatMap(it -> it.value().timeout().stream().boxed())
                 .findFirst();
+    }
+
+    /// How many of the watched hosts must be live. Empty unless the entities state that, and stand
+    /// apart from those that they watch.
+    public Optional<Integer> quorum() {
+        var watched = Set.copyOf(watchedHosts());
+        return Annotation.in(trace, HeartbeatGaps.class).stream()
+                .flatMap(it -> it.value().quorum().stream().boxed())
+                .findFirst()
+                .filter(_ -> changes.stream().noneMatch(it -> watched.contains(it.believer())));
     }
 
     /// The run in the observations of a model, with a shard for each watched host.

@@ -18,10 +18,8 @@ public record ClusterCard(ClusterMap map, TimestampFormat timestampFormat) {
     private static final int MAX_NAMES = 4;
 
     public void write(Html html) {
-        html.appendRaw("<div class=\"card cluster\" id=\"cluster\"><h3>Cluster</h3>\n");
-        html.appendRaw(
-                "<p class=\"look\"><b>What to look for.</b> Each box is a node or a group of"
-                        + " nodes,");
+        html.appendRaw("<div class=\"card cluster\" id=\"cluster\">\n");
+        html.appendRaw("<p class=\"look\"> Each box is a node or a group of" + " nodes,");
         html.appendRaw(
                 " arranged by location. It shows their actual state and the controller's view of");
         html.appendRaw(" their shards. Letters mark the sides of a network split.</p>\n");

@@ -22,13 +22,15 @@ import java.util.stream.IntStream;
 public record FailureOverview() implements Figure {
 
     private static final int WIDTH = 1040;
+    private static final int PHONE_WIDTH = 360;
+    private static final int PIXELS_PER_TICK = 85;
     private static final int MARGIN = 20;
     private static final int NAMES = 110;
     private static final int LANE = 22;
     private static final int GAP = 16;
     private static final int AXIS = 28;
-    private static final int UNITS_HEIGHT = 220;
-    private static final int CLIENTS_HEIGHT = 100;
+    private static final int UNITS_HEIGHT = 170;
+    private static final int CLIENTS_HEIGHT = 70;
 
     /// In pixels, so that one unit or request in 100,000 is visible.
     private static final double MIN_BAND = 2;
@@ -45,8 +47,20 @@ public record FailureOverview() implements Figure {
     public Drawing draw(Result result) {
         return Overview.of(result)
                 .filter(Overview::showsFailure)
-                .map(it -> new Panels(it).draw())
+                .map(FailureOverview::drawBoth)
                 .orElseGet(() -> Drawing.nothing("Nothing failed in this run."));
+    }
+
+    /// The style sheet shows the one that fits the screen.
+    private static Drawing drawBoth(Overview overview) {
+        var wide = new Panels(overview, WIDTH).draw();
+        var narrow =
+                new Panels(overview, PHONE_WIDTH)
+                        .draw()
+                        .svg()
+                        .replaceFirst(
+                                "class=\"figure\"", "class=\"figure narrow\" display=\"none\"");
+        return new Drawing(wide.lookFor(), wide.svg() + narrow, wide.legend(), wide.csv());
     }
 
     /// The plots from top to bottom, with the legend and the caption that they add up to.
@@ -54,18 +68,20 @@ public record FailureOverview() implements Figure {
         private final Overview overview;
         private final UnitCounts units;
         private final Columns time;
+        private final int width;
         private final double end;
         private final CombinedDomainXYPlot all;
         private final List<Legend> legend = new ArrayList<>();
         private final List<String> caption = new ArrayList<>();
         private int height = AXIS;
 
-        Panels(Overview overview) {
+        Panels(Overview overview, int width) {
             this.overview = overview;
+            this.width = width;
             units = overview.units();
             time = overview.time();
             end = HealthMap.seconds(new SimTime(time.end()));
-            all = new CombinedDomainXYPlot(Axes.time(0, end, 12));
+            all = new CombinedDomainXYPlot(Axes.time(0, end, width / PIXELS_PER_TICK));
         }
 
         Drawing draw() {
@@ -81,7 +97,7 @@ public record FailureOverview() implements Figure {
             all.setGap(GAP);
             Axes.undecorate(all, GAP / 2.0, MARGIN);
             var text = String.join(" ", caption);
-            var svg = FigureGraphics.svg(text, all, WIDTH, height);
+            var svg = FigureGraphics.svg(text, all, width, height);
             return new Drawing(text, svg, legend, overview.csv());
         }
 
@@ -92,7 +108,7 @@ public record FailureOverview() implements Figure {
 
         /// A lane for each kind of fault, and for the loss of the quorum.
         private void addLanes() {
-            var lanes = Lanes.of(overview.faults(), end, WIDTH - MARGIN - NAMES, MARGIN);
+            var lanes = Lanes.of(overview.faults(), end, width - MARGIN - NAMES, MARGIN);
             var labels = new ArrayList<Label>();
             for (int lane = 0; lane < lanes.size(); lane++) {
                 labels.add(new Label(lane + 0.5, lanes.name(lane)));

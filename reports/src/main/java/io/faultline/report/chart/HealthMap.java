@@ -126,7 +126,8 @@ public record HealthMap() implements Figure {
 
     private String svg(Health health, List<Bar> bars, LeadershipLanes reigns, Result result) {
         double end = Math.max(seconds(result.outcome().clock()), 1e-9);
-        var groups = ShardGroup.of(health.rows(), result.outcome().clock());
+        var groups =
+                ShardGroup.of(health.rows(), result.culprits().names(), result.outcome().clock());
         int height = Math.clamp(640 / Math.max(1, groups.size()), 7, 24);
         var lanes = Lanes.of(bars, end, WIDTH - MARGIN - NAMES, MARGIN);
         var edges = edges(result.phases(), result.outcome().clock());

@@ -20,8 +20,7 @@ import java.util.stream.Collectors;
 /// the length of the run.
 ///
 /// @param noun what a unit is
-/// @param rule empty for entities, which do not state the size of their quorum, and if none is
-///   required
+/// @param rule empty if no quorum is required, or its size is unknown
 /// @param quorumLost when the system considered its quorum lost
 /// @param majorityGone when there actually was no majority
 record Overview(
@@ -92,7 +91,7 @@ record Overview(
                         ? UnitCounts.ofHosts(timeline, time)
                         : UnitCounts.ofBeliefs(beliefs, time),
                 ClientOutcomes.ofCalls(result.clientHistory().timedCalls(time.end()), time),
-                Optional.empty(),
+                beliefs.quorum().map(it -> new QuorumRule((_, _) -> it, true)),
                 faultBars(faults, time),
                 bars("quorum lost", gaps, time),
                 List.of());

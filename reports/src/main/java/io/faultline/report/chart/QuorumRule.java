@@ -3,15 +3,19 @@ package io.faultline.report.chart;
 import io.faultline.model.quorum.Census;
 import io.faultline.model.quorum.Quorum;
 
-/// How a model computes its quorum, which no observation states.
-record QuorumRule(Quorum quorum, Census census) {
+import java.util.function.IntBinaryOperator;
 
-    /// 0 if no quorum is required.
-    int needed(int shards, int failed) {
-        return quorum.needed(Math.max(1, census.total(shards, failed)));
+/// How a system computes its quorum, which no observation states.
+///
+/// @param needed from the number of units and of the failed ones; 0 if no quorum is required
+record QuorumRule(IntBinaryOperator needed, boolean countsSuspected) {
+    QuorumRule(Quorum quorum, Census census) {
+        this(
+                (shards, failed) -> quorum.needed(Math.max(1, census.total(shards, failed))),
+                census.suspected() == Census.Suspected.ACTIVE);
     }
 
-    boolean countsSuspected() {
-        return census.suspected() == Census.Suspected.ACTIVE;
+    int needed(int units, int failed) {
+        return needed.applyAsInt(units, failed);
     }
 }

@@ -11,18 +11,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 
 /// Plots a rate with its interval against the values of a tuned setting, on a logarithmic axis.
 ///
-/// @param points in the order of the values, which are drawn at equal distances
+/// @param points in the order of the values
 /// @param budget the highest rate that is allowed
-public record RateCurve(String title, List<Point> points, OptionalDouble budget) {
+public record RateCurve(String title, SettingAxis axis, List<Point> points, OptionalDouble budget) {
 
     private static final int WIDTH = 420;
     private static final int HEIGHT = 260;
     private static final int MAX_LABELS = 7;
     private static final double MARGIN = 0.4;
+    private static final double SIDE = 0.05;
 
     /// All of its rates are positive.
     public record Point(String label, double low, double value, double high, Role role) {}
@@ -39,14 +39,9 @@ public record RateCurve(String title, List<Point> points, OptionalDouble budget)
         double pad = Math.max(MARGIN, (extent.getMax() - extent.getMin()) / 10);
         double bottom = extent.getMin() - pad;
         double top = extent.getMax() + pad;
-        double right = points.size() - 1 + 2 * MARGIN;
-        var domain =
-                Axes.ascending(
-                        -MARGIN,
-                        right,
-                        IntStream.range(0, points.size())
-                                .mapToObj(it -> new Label(it, points.get(it).label))
-                                .toList());
+        double right = 1 + 3 * SIDE;
+        var x = axis.positions();
+        var domain = axis.draw(-SIDE, right, WIDTH);
         var range = Axes.ascending(bottom, top, decades(bottom, top));
         var plot = Axes.grid(domain, range, 8, 8);
         double above = (top - bottom) / 28;
@@ -58,26 +53,28 @@ public record RateCurve(String title, List<Point> points, OptionalDouble budget)
             if (i > 0) {
                 plot.addAnnotation(
                         Mark.line(
-                                i - 1,
+                                x[i - 1],
                                 StrictMath.log10(points.get(i - 1).value),
-                                i,
+                                x[i],
                                 y,
                                 Role.FRONT.ink(),
                                 2));
             }
             plot.addAnnotation(
                     Mark.line(
-                            i,
+                            x[i],
                             Math.max(bottom, StrictMath.log10(point.low)),
-                            i,
+                            x[i],
                             StrictMath.log10(point.high),
                             Role.FRONT.ink(),
                             1));
             boolean isMarked = point.role == Role.TODAY || point.role == Role.BEST;
             plot.addAnnotation(
-                    Mark.cross(i, y, isMarked ? 4 : 2, (isMarked ? point.role : Role.FRONT).ink()));
+                    Mark.cross(
+                            x[i], y, isMarked ? 4 : 2, (isMarked ? point.role : Role.FRONT).ink()));
             if (isMarked) {
-                plot.addAnnotation(Mark.text(i, y + above, point.role.legendText(), Ink.TEXT, 5));
+                plot.addAnnotation(
+                        Mark.text(x[i], y + above, point.role.legendText(), Ink.TEXT, 5));
             }
         }
         return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
@@ -86,8 +83,8 @@ public record RateCurve(String title, List<Point> points, OptionalDouble budget)
     private static void addLevel(
             XYPlot plot, double right, double rate, double offset, String text, Ink ink) {
         double y = StrictMath.log10(rate);
-        plot.addAnnotation(Mark.line(-MARGIN, y, right, y, ink, 1.5f, 6, 4));
-        plot.addAnnotation(Mark.text(-MARGIN, y + offset, text, ink, 2));
+        plot.addAnnotation(Mark.line(-SIDE, y, right, y, ink, 1.5f, 6, 4));
+        plot.addAnnotation(Mark.text(-SIDE, y + offset, text, ink, 2));
     }
 
     private static List<Label> decades(double bottom, double top) {

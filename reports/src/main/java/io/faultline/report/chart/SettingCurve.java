@@ -1,27 +1,27 @@
 package io.faultline.report.chart;
 
-import io.faultline.report.chart.Axes.Label;
-
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
 import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
 
 import java.awt.BasicStroke;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 
 /// Plots a metric against the values of a tuned setting, and marks the current and the best value.
 ///
-/// @param points in the order of the values, which are drawn at equal distances
+/// @param points in the order of the values
 /// @param metricGoal the goal for the metric, if it has one
 public record SettingCurve(
-        String title, ValueUnit unit, List<Point> points, OptionalDouble metricGoal) {
+        String title,
+        ValueUnit unit,
+        SettingAxis axis,
+        List<Point> points,
+        OptionalDouble metricGoal) {
 
     private static final int WIDTH = 420;
     private static final int HEIGHT = 260;
     private static final int GRID_LINES = 5;
-    private static final int MAX_LABELS = 10;
     private static final double MARGIN = 0.08;
 
     /// The metric at one value of the setting.
@@ -33,11 +33,11 @@ public record SettingCurve(
 
     /// The figure as an `svg` element.
     public String toSvg() {
-        double last = Math.max(1, points.size() - 1);
+        var x = axis.positions();
         double high = points.stream().mapToDouble(Point::value).max().orElse(0);
         high = Math.max(high, metricGoal.orElse(0));
         high = high > 0 ? high : 1;
-        var domain = Axes.ascending(-last * MARGIN / 2, last * (1 + 2 * MARGIN), labels());
+        var domain = axis.draw(-MARGIN / 2, 1 + 2 * MARGIN, WIDTH);
         double top = high * (1 + 2 * MARGIN);
         var range = Axes.ascending(-high * MARGIN, top, Axes.steps(0, top, GRID_LINES, unit));
         var plot = Axes.grid(domain, range, 8, 8);
@@ -59,15 +59,19 @@ public record SettingCurve(
         styleSeries(renderer, 0, ParetoChart.Role.FRONT);
         for (int i = 0; i < points.size(); i++) {
             var point = points.get(i);
-            line.add(i, point.value());
+            line.add(x[i], point.value());
             if (point.role() == ParetoChart.Role.TODAY || point.role() == ParetoChart.Role.BEST) {
                 var marked = new XYSeries(point.role());
-                marked.add(i, point.value());
+                marked.add(x[i], point.value());
                 styleSeries(renderer, data.getSeriesCount(), point.role());
                 data.addSeries(marked);
                 plot.addAnnotation(
                         Mark.text(
-                                i, point.value() + above, point.role().legendText(), Ink.TEXT, 2));
+                                x[i],
+                                point.value() + above,
+                                point.role().legendText(),
+                                Ink.TEXT,
+                                2));
             }
         }
         plot.setDataset(data);
@@ -79,13 +83,5 @@ public record SettingCurve(
             XYLineAndShapeRenderer renderer, int series, ParetoChart.Role role) {
         renderer.setSeriesPaint(series, role.ink().paint());
         renderer.setSeriesShape(series, role.markerShape());
-    }
-
-    private List<Label> labels() {
-        var labels = new ArrayList<Label>();
-        for (int i = 0; i < points.size(); i += Math.ceilDiv(points.size(), MAX_LABELS)) {
-            labels.add(new Label(i, points.get(i).label()));
-        }
-        return labels;
     }
 }

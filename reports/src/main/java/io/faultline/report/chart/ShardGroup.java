@@ -15,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The shards that share one row of a report's timeline. A row normally holds one shard; in a large
 /// system it holds the shards of a region and zone that went through the same states.
@@ -25,15 +27,31 @@ import java.util.function.Predicate;
 record ShardGroup(String name, Location location, String summary, List<Health.Row> members) {
 
     /// Above this number of shards, rows are shared.
-    private static final int MAX_UNGROUPED_SHARDS = 100;
+    private static final int MAX_UNGROUPED_SHARDS = 24;
 
-    /// More rows than this do not fit a screen or two.
-    private static final int MAX_ROWS = 60;
+    /// More rows than this do not fit a screen.
+    private static final int MAX_ROWS = 24;
 
     /// The number of time steps at which a shared row is sampled.
     private static final int SAMPLE_STEPS = 500;
 
-    static List<ShardGroup> of(List<Health.Row> rows, SimTime end) {
+    /// @param culprits the shards that come first, each in its own row
+    static List<ShardGroup> of(List<Health.Row> rows, List<String> culprits, SimTime end) {
+        var parts =
+                rows.stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        it -> culprits.contains(it.partition().toString())));
+        var first =
+                parts.get(true).stream()
+                        .sorted(
+                                Comparator.comparingInt(
+                                        it -> culprits.indexOf(it.partition().toString())))
+                        .map(ShardGroup::singleton);
+        return Stream.concat(first, of(parts.get(false), end).stream()).toList();
+    }
+
+    private static List<ShardGroup> of(List<Health.Row> rows, SimTime end) {
         if (rows.size() <= MAX_UNGROUPED_SHARDS) {
             return rows.stream().map(ShardGroup::singleton).toList();
         }

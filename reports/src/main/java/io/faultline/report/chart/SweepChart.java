@@ -1,27 +1,23 @@
 package io.faultline.report.chart;
 
-import io.faultline.report.chart.Axes.Label;
-
 import org.jfree.chart.renderer.xy.XYErrorRenderer;
 import org.jfree.data.xy.XYIntervalSeries;
 import org.jfree.data.xy.XYIntervalSeriesCollection;
 
 import java.awt.BasicStroke;
 import java.awt.geom.Ellipse2D;
-import java.util.ArrayList;
 import java.util.List;
 
 /// An SVG line chart of a metric against the values of a swept setting. Each value has a point with
-/// an error bar; the points are equally spaced.
+/// an error bar.
 ///
 /// @param unit the unit of the metric
 /// @param points in the order of the setting's values
-public record SweepChart(String title, ValueUnit unit, List<Point> points) {
+public record SweepChart(String title, ValueUnit unit, SettingAxis axis, List<Point> points) {
 
     private static final int WIDTH = 400;
-    private static final int HEIGHT = 210;
+    private static final int HEIGHT = 230;
     private static final int GRID_LINES = 4;
-    private static final double CHARACTER_WIDTH = 7;
     private static final double MARGIN = 0.06;
 
     /// A point of the line.
@@ -39,14 +35,14 @@ public record SweepChart(String title, ValueUnit unit, List<Point> points) {
     /// The figure as an `svg` element.
     public String toSvg() {
         var series = new XYIntervalSeries(title);
+        var x = axis.positions();
         for (int i = 0; i < points.size(); i++) {
             var point = points.get(i);
-            series.add(i, i, i, point.mean(), point.errorBarLow(), point.errorBarHigh());
+            series.add(x[i], x[i], x[i], point.mean(), point.errorBarLow(), point.errorBarHigh());
         }
         var data = new XYIntervalSeriesCollection();
         data.addSeries(series);
-        double last = Math.max(1, points.size() - 1);
-        var domain = Axes.ascending(-last * MARGIN, last * (1 + MARGIN), axisLabels());
+        var domain = axis.draw(-MARGIN, 1 + MARGIN, WIDTH);
         double low = points.stream().mapToDouble(Point::errorBarLow).min().orElse(0);
         double high = points.stream().mapToDouble(Point::errorBarHigh).max().orElse(1);
         // Start the axis at 0, unless all points would then crowd at the top.
@@ -62,18 +58,6 @@ public record SweepChart(String title, ValueUnit unit, List<Point> points) {
         plot.setDataset(data);
         plot.setRenderer(errorBarRenderer());
         return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
-    }
-
-    /// As many axis labels as fit side by side.
-    private List<Label> axisLabels() {
-        int longest = points.stream().mapToInt(point -> point.label().length()).max().orElse(1);
-        int room = (int) Math.max(2, (WIDTH - 60) / ((longest + 1) * CHARACTER_WIDTH));
-        int step = Math.ceilDiv(points.size(), room);
-        var labels = new ArrayList<Label>();
-        for (int i = 0; i < points.size(); i += step) {
-            labels.add(new Label(i, points.get(i).label()));
-        }
-        return labels;
     }
 
     private static XYErrorRenderer errorBarRenderer() {

@@ -8,6 +8,7 @@ import io.faultline.report.Result;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Ranks;
+import io.faultline.report.timeline.Culprits;
 import io.faultline.report.timeline.Phases;
 import io.faultline.report.verdict.Answer;
 
@@ -47,12 +48,14 @@ public final class TimelineData {
 
     private final Result result;
     private final SimTime end;
+    private final Culprits culprits;
     private final List<JsonObject> lanes = new ArrayList<>();
     private final Map<PartitionId, List<Recoveries.Episode>> recoveries;
 
     private TimelineData(Result result) {
         this.result = result;
         this.end = result.outcome().clock();
+        culprits = result.hasPartitions() ? result.culprits() : Culprits.NONE;
 
         this.recoveries =
                 Recoveries.of(result).episodes().stream()
@@ -96,7 +99,7 @@ public final class TimelineData {
                 .with("who", result.authority().orElse(""))
                 .with("inks", Stream.of(Ink.values()).map(Ink::cssName))
                 .with("lanes", lanes)
-                .with("rows", rows(ShardGroup.of(health.rows(), end)))
+                .with("rows", rows(ShardGroup.of(health.rows(), culprits.names(), end)))
                 .with(
                         "findings",
                         result.findings().stream().limit(MAX_FINDINGS).map(TimelineData::finding))
@@ -324,7 +327,15 @@ public final class TimelineData {
                         .with("name", group.name())
                         .with("place", String.join(" · ", place));
         if (group.isSingleton()) {
-            return row.with("bars", bars(group.members().getFirst()));
+            return row.with("bars", bars(group.members().getFirst()))
+                    .with(
+                            "isCulprit",
+                            Optional.of(true).filter(_ -> culprits.names().contains(group.name())))
+                    .withUnlessEmpty(
+                            "busy",
+                            culprits.busyPeriods().apply(group.name()).stream()
+                                    .map(TimelineData::busy)
+                                    .toList());
         }
         var who = Ranks.inWords(group.members().stream().map(Health.Row::partition).toList());
         row.with("story", group.summary())
@@ -341,6 +352,16 @@ public final class TimelineData {
                     group.members().stream().flatMap(it -> Stream.of(it.partition(), bars(it))));
         }
         return row;
+    }
+
+    private static JsonObject busy(Culprits.Busy busy) {
+        return new JsonObject()
+                .with("from", busy.period().from())
+                .with("to", busy.period().to())
+                .with("label", busy.label())
+                .with("cause", busy.cause())
+                .with("entry", busy.declaration().index())
+                .with("declared", busy.declaration().time());
     }
 
     private List<Object> bars(ShardGroup group) {

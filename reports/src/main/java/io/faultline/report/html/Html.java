@@ -1,24 +1,20 @@
 package io.faultline.report.html;
 
+import io.faultline.report.Unchecked;
+import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Resources;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.nio.file.Path;
+import java.util.Locale;
 import java.util.stream.Stream;
 
-/// A builder for HTML reports. It escapes text, and wraps the content in a self-contained document
-/// with the shared style sheet, inline scripts and a content security policy.
+/// Builds the content of a [Page], and escapes its text.
 public final class Html {
 
-    private static final int REFRESH_SECONDS = 4;
-
     private final StringBuilder html = new StringBuilder();
+
+    private boolean isFolding;
+    private boolean isInFold;
 
     private Html() {}
 
@@ -27,103 +23,71 @@ public final class Html {
         return new Html();
     }
 
-    /// Renders a document: one file that fetches nothing, as its content security policy enforces.
+    /// Begins a section. Within [#folded], it is closed until the reader opens it.
+    public void section(String id, String title) {
+        if (!isFolding) {
+            write("<h2 id=\"%s\">%s</h2>\n", id, title);
+            return;
+        }
+        closeFold();
+        write("<details class=\"fold\" id=\"%s\"><summary><h2>%s</h2></summary>\n", id, title);
+        isInFold = true;
+    }
+
+    /// Begins a section to which nothing links.
+    public void section(String title) {
+        section(title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"), title);
+    }
+
+    /// Folds away the sections that do not bear on the result.
+    public void folded(Runnable sections) {
+        isFolding = true;
+        sections.run();
+        closeFold();
+        isFolding = false;
+    }
+
+    /// Writes sections that are folded unless they bear on the result.
+    public void foldedUnless(boolean matters, Runnable sections) {
+        if (matters) {
+            sections.run();
+        } else {
+            folded(sections);
+        }
+    }
+
+    private void closeFold() {
+        if (isInFold) {
+            appendRaw("</details>\n");
+        }
+        isInFold = false;
+    }
+
+    /// Writes a command with a copy button, so that it runs in the working directory.
     ///
-    /// @param script the resource name of its script, if any
-    /// @param main writes the content
-    public static String renderPage(String title, Optional<String> script, Consumer<Html> main) {
-        return renderPage(
-                title,
-                readResource("report.css"),
-                script.map(Html::readResource).stream().toList(),
-                Optional.empty(),
-                main);
+    /// @param label a word or two
+    public void writeCommand(String label, String command) {
+        write("<div class=\"command\"><span class=\"what\">%s</span><code>", label);
+        var parts =
+                Unchecked.get(() -> Launcher.in(Path.of(""), command)).split(Launcher.FILE_MARK);
+        for (int i = 0; i < parts.length; i++) {
+            write(i % 2 == 0 ? "%s" : "<span data-file>%s</span>", parts[i]);
+        }
+        appendRaw("</code>");
+        writeCopyButton(label);
     }
 
-    /// Renders a document for a local server. It may fetch from that server only.
-    ///
-    /// @param name the base name of its style sheet and script
-    public static String servedPage(String name, String title, Consumer<Html> main) {
-        return renderPage(
-                title,
-                readResource("report.css") + readResource(name + ".css"),
-                List.of(readResource(name + ".js")),
-                new Head(
-                        "connect-src 'self'; frame-src 'self'; ",
-                        "<noscript>" + refreshTag(2) + "</noscript>\n"),
-                Optional.empty(),
-                main);
+    /// Writes a text of several lines with a copy button.
+    public void writeCopyableText(String label, String text) {
+        write("<div class=\"text\"><pre>%s</pre>", text);
+        writeCopyButton(label);
     }
 
-    /// Renders a document about work in progress, which reloads itself every few seconds until the
-    /// final document replaces it.
-    public static String inProgressPage(
-            String title, String style, List<String> scripts, Consumer<Html> main) {
-        var head = new Head("", refreshTag(REFRESH_SECONDS) + "\n");
-        return renderPage(title, style, scripts, head, Optional.empty(), main);
-    }
-
-    private static String refreshTag(int seconds) {
-        return "<meta http-equiv=\"refresh\" content=\"" + seconds + "\">";
-    }
-
-    /// Additional content of a document's head.
-    ///
-    /// @param cspDirectives additional directives of the content security policy
-    /// @param markup additional elements
-    private record Head(String cspDirectives, String markup) {
-        static final Head NONE = new Head("", "");
-    }
-
-    /// Renders a document with scripts and embedded data.
-    ///
-    /// @param data JSON without any `<`, which scripts find in the element `run-data`
-    public static String renderPage(
-            String title,
-            String style,
-            List<String> scripts,
-            Optional<String> data,
-            Consumer<Html> main) {
-        return renderPage(title, style, scripts, Head.NONE, data, main);
-    }
-
-    private static String renderPage(
-            String title,
-            String style,
-            List<String> scripts,
-            Head head,
-            Optional<String> data,
-            Consumer<Html> main) {
-        var html = new Html();
-        html.appendRaw("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
-        html.appendRaw(
-                "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
-        html.appendRaw(
-                "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none';"
-                        + " style-src '"
-                        + cspHash(style)
-                        + "'; "
-                        + (scripts.isEmpty() ? "" : "script-src " + cspHashes(scripts) + "; ")
-                        + head.cspDirectives()
-                        + "base-uri 'none'; form-action 'none'\">\n");
-        html.appendRaw(head.markup());
-        html.appendElement("title", title);
-        html.appendRaw("<style>" + style + "</style>\n</head>\n<body>\n");
-        var paint = SvgStyleInliner.of(style);
-        html.appendRaw(paint.applyTo(readResource("patterns.svg")));
-        html.appendRaw("<main>\n");
-        var content = fragment();
-        main.accept(content);
-        html.appendRaw(paint.applyTo(content.toString()));
-        html.appendRaw("</main>\n");
-        data.ifPresent(json -> {
-            html.appendRaw("<script type=\"application/json\" id=\"run-data\">");
-            html.appendRaw(json);
-            html.appendRaw("</script>\n");
-        });
-        scripts.forEach(script -> html.appendRaw("<script>" + script + "</script>\n"));
-        html.appendRaw("</body>\n</html>\n");
-        return html.toString();
+    private void writeCopyButton(String label) {
+        write(
+                "<button type=\"button\" data-copy hidden aria-label=\"Copy:"
+                        + " %s\">Copy</button></div>\n",
+                label);
     }
 
     /// Appends markup without escaping.
@@ -203,23 +167,6 @@ public final class Html {
 
     public static String readResource(String name) {
         return Resources.text(Html.class, name);
-    }
-
-    private static String cspHashes(List<String> scripts) {
-        return scripts.stream()
-                .map(script -> "'" + cspHash(script) + "'")
-                .collect(Collectors.joining(" "));
-    }
-
-    private static String cspHash(String content) {
-        try {
-            var digest =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(content.getBytes(StandardCharsets.UTF_8));
-            return "sha256-" + Base64.getEncoder().encodeToString(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
     }
 
     /// Returns the text with a full stop, unless it already ends a sentence.

@@ -47,9 +47,16 @@ public record SynchronizedTimelines(List<Told> runs, List<String> identicalShard
                                 .replace("<", "\\u003c"));
     }
 
-    /// The script of a single run's report.
-    public static String singleRunScript() {
-        return assembleScript(SINGLE_RUN_SCRIPT, "\"\"");
+    /// Adds what the timeline of a single run needs.
+    public static Page withTimeline(Page page) {
+        return withTimelines(page, assembleScript(SINGLE_RUN_SCRIPT, "\"\""));
+    }
+
+    private static Page withTimelines(Page page, String script) {
+        return page.styledBy("timeline.css")
+                .withStyle(UPlot.styleSheet())
+                .withScript(UPlot.script())
+                .withScript(script);
     }
 
     /// Concatenates the script files into one private scope per run.
@@ -70,18 +77,7 @@ public record SynchronizedTimelines(List<Told> runs, List<String> identicalShard
                 IntStream.rangeClosed(1, runs.size())
                         .mapToObj(i -> "\"-" + i + "\"")
                         .collect(Collectors.joining(", "));
-        return Html.renderPage(
-                title + " – Faultline",
-                Html.readResource("report.css")
-                        + Html.readResource("campaign.css")
-                        + Html.readResource("timeline.css")
-                        + UPlot.styleSheet(),
-                List.of(
-                        UPlot.script(),
-                        assembleScript(MULTI_RUN_SCRIPT, ids),
-                        Html.readResource("campaign.js")),
-                Optional.empty(),
-                main);
+        return withTimelines(new Page(title), assembleScript(MULTI_RUN_SCRIPT, ids)).render(main);
     }
 
     /// Writes the timelines, one below the other.

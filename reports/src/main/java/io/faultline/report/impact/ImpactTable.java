@@ -162,7 +162,8 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
 
     /// Writes the section of an HTML report.
     public void write(Html html) {
-        html.appendRaw("<h2 id=\"impact\">Impact</h2>\n<div class=\"card impact\">");
+        html.section("impact", "Impact");
+        html.appendRaw("<div class=\"card impact\">");
         if (!rows.isEmpty()) {
             var columns = nonEmptyColumns();
             var table = html.startTable("", rows).textColumns("Fault");

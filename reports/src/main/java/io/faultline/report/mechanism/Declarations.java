@@ -9,9 +9,13 @@ import io.faultline.model.observation.EntityObserved.BeliefChanged;
 import io.faultline.model.observation.EntityObserved.MessageReceived;
 import io.faultline.model.observation.EntityObserved.TimerFired;
 import io.faultline.report.belief.BeliefHistory;
+import io.faultline.report.timeline.Culprits;
+import io.faultline.report.timeline.Interval;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Why entities declared hosts failed that were up: what these were doing during their silence.
 record Declarations(HostRun run, BeliefHistory beliefs) {
@@ -43,16 +47,9 @@ record Declarations(HostRun run, BeliefHistory beliefs) {
         int first = alike.getFirst();
         var work = work(first);
         if (work.isEmpty()) {
-            return Mechanism.of(idle(first));
+            return cast(Mechanism.of(idle(first)), first);
         }
-        var trigger = trigger(work.get());
-        var mechanism =
-                trigger.isEmpty()
-                        ? Mechanism.of(busy(first))
-                        : Mechanism.of(
-                                busy(first),
-                                "That work began because %s had been declared failed."
-                                        .formatted(peer(trigger.get())));
+        var mechanism = overworked(first);
         int last = alike.getLast();
         boolean isLoop = trigger(work(last).orElseThrow()).filter(this::isFalse).isPresent();
         return mechanism.failingInLoop(
@@ -63,6 +60,68 @@ record Declarations(HostRun run, BeliefHistory beliefs) {
                         + (work.get().host().equals(peer(first)) ? "another" : "a watcher")
                         + " busy",
                 "messages are late");
+    }
+
+    private Mechanism overworked(int entry) {
+        var work = work(entry).orElseThrow();
+        var trigger = trigger(work);
+        var mechanism = Mechanism.of(busy(entry));
+        if (trigger.isPresent()) {
+            mechanism =
+                    mechanism
+                            .followedBy(
+                                    "That work began because %s had been declared failed."
+                                            .formatted(peer(trigger.get())))
+                            .naming(peer(trigger.get()));
+        }
+        var steps =
+                Stream.of(Optional.of(entry), start(work).map(Trace.Entry::index), trigger)
+                        .flatMap(Optional::stream)
+                        .toList();
+        return cast(mechanism.naming(work.host()), entry).citing(steps);
+    }
+
+    /// Names the host of a declaration, and the entity that made it.
+    private Mechanism cast(Mechanism mechanism, int entry) {
+        return mechanism.naming(peer(entry), run.trace().get(entry).actor()).citing(List.of(entry));
+    }
+
+    /// The work and the transfers for which a host was declared failed, or declared another so.
+    List<Culprits.Busy> busyPeriods(String host) {
+        var periods = new LinkedHashMap<Long, Culprits.Busy>();
+        for (var change : beliefs.changes()) {
+            int entry = change.entry();
+            if (periods.size() == Culprits.MAX_PERIODS) {
+                break;
+            }
+            boolean isInvolved = change.host().equals(host) || change.believer().equals(host);
+            if (!isInvolved || !change.isDeclaration() || !isFalse(entry)) {
+                continue;
+            }
+            var declaration = run.trace().get(entry);
+            if (jam(entry).isPresent() && change.host().equals(host)) {
+                var congestion = jam(entry).get().congestion();
+                periods.computeIfAbsent(
+                        congestion.since(),
+                        it ->
+                                new Culprits.Busy(
+                                        new Interval(it, change.time()),
+                                        "waits behind " + congestion.heaviest().method(),
+                                        String.join(" ", jammed(List.of(entry)).sentences()),
+                                        declaration));
+            } else if (work(entry).orElse(null) instanceof Silence.Work work
+                    && work.host().equals(host)) {
+                periods.computeIfAbsent(
+                        work.from(),
+                        it ->
+                                new Culprits.Busy(
+                                        new Interval(it, work.to()),
+                                        work.step().isEmpty() ? "busy" : "busy in " + work.step(),
+                                        String.join(" ", overworked(entry).sentences()),
+                                        declaration));
+            }
+        }
+        return List.copyOf(periods.values());
     }
 
     private Optional<Silence.Jam> jam(int entry) {
@@ -95,11 +154,12 @@ record Declarations(HostRun run, BeliefHistory beliefs) {
                                         || it.machine().equals(jam.machine())
                                                 && it.congestion().heaviest().bytes()
                                                         > load.bytes());
-        return mechanism.failingInLoop(
-                isLoop ? entries.size() : 0,
-                "host is declared failed",
-                load.method() + " fills a port",
-                "heartbeats are late");
+        return cast(mechanism, first)
+                .failingInLoop(
+                        isLoop ? entries.size() : 0,
+                        "host is declared failed",
+                        load.method() + " fills a port",
+                        "heartbeats are late");
     }
 
     /// Work explains a silence if it fills most of it.
@@ -158,15 +218,19 @@ record Declarations(HostRun run, BeliefHistory beliefs) {
                 .orElse("for at least " + time(silent));
     }
 
+    /// The message with which some work began.
+    private Optional<Trace.Entry> start(Silence.Work work) {
+        return run.between(work.from(), work.to())
+                .filter(it ->
+                        it.actor().equals(work.host())
+                                && it.what() instanceof MessageReceived message
+                                && message.method().equals(work.step()))
+                .findFirst();
+    }
+
     /// The declaration that started some work: directly before it, or through a message.
     private Optional<Integer> trigger(Silence.Work work) {
-        var start =
-                run.between(work.from(), work.to())
-                        .filter(it ->
-                                it.actor().equals(work.host())
-                                        && it.what() instanceof MessageReceived message
-                                        && message.method().equals(work.step()))
-                        .findFirst();
+        var start = start(work);
         if (start.isEmpty()) {
             return run.between(work.from(), work.from())
                     .filter(it -> it.actor().equals(work.host()) && isDeclaration(it))

@@ -96,10 +96,13 @@ record ExhaustedWorkers(HostRun run) {
         var others = hosts.stream().filter(it -> !it.equals(first.load.host())).toList();
         var mechanism =
                 Mechanism.of(
-                        others.isEmpty()
-                                ? busy
-                                : "%s The same held for %s."
-                                        .formatted(busy, Wording.some(others, "other replica")));
+                                others.isEmpty()
+                                        ? busy
+                                        : "%s The same held for %s."
+                                                .formatted(
+                                                        busy,
+                                                        Wording.some(others, "other replica")))
+                        .naming(first.load.host());
         var byHost = new TreeMap<String, Long>();
         periods.stream()
                 .flatMap(Period::seconds)

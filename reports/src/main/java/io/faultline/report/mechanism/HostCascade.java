@@ -26,8 +26,8 @@ record HostCascade(HostRun run, FailureChain.Chain chain) {
                     Optional.of(
                             new Declarations(run, run.readBeliefs())
                                     .explain(alike.stream().map(HostFailure::entry).toList()));
-            case TIMEOUTS -> overloaded(first);
-            case EXIT, HEALTH_CHECK -> exited(first);
+            case TIMEOUTS -> overloaded(first).map(it -> it.naming(first.host()));
+            case EXIT, HEALTH_CHECK -> exited(first).map(it -> it.naming(first.host()));
         };
     }
 

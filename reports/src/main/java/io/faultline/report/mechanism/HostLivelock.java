@@ -194,10 +194,14 @@ record HostLivelock(HostRun run, Finding finding) {
         if (timeout.isPresent()) {
             return Optional.of(
                     Mechanism.of(timeout.get(), again)
+                            .naming(loop.host())
                             .looping(exits.size(), "start", "call times out", "exit"));
         }
         return Exits.statedReason(run, last)
-                .map(it -> Mechanism.of(it, again).looping(exits.size(), "start", "exit"));
+                .map(it ->
+                        Mechanism.of(it, again)
+                                .naming(loop.host())
+                                .looping(exits.size(), "start", "exit"));
     }
 
     /// The roles through which the busiest host goes, and how long it keeps each.

@@ -94,7 +94,9 @@ record HostQuorum(HostRun run) {
                                             .formatted(count, Quantity.count(wrong.size()))),
                             cause.loop(),
                             cause.settings(),
-                            cause.lead()));
+                            cause.lead(),
+                            cause.hosts(),
+                            cause.entries()));
         }
         var suspects = failed.isEmpty() ? beliefs.watchedHosts() : List.copyOf(failed.keySet());
         var down = suspects.stream().filter(it -> !run.timeline().isUp(it, time)).toList();

@@ -12,8 +12,15 @@ import java.util.stream.Stream;
 /// @param loop the steps that repeat, if any do
 /// @param settings the ends of the paths of the settings that it blames
 /// @param lead what points to a remedy
+/// @param hosts the hosts or shards that it names, in the order in which they come into play
+/// @param entries the steps that it names, the last first
 public record Mechanism(
-        List<String> sentences, Optional<String> loop, List<String> settings, Optional<Lead> lead) {
+        List<String> sentences,
+        Optional<String> loop,
+        List<String> settings,
+        Optional<Lead> lead,
+        List<String> hosts,
+        List<Integer> entries) {
     public sealed interface Lead {}
 
     /// Heartbeats wait behind the messages of a method.
@@ -27,7 +34,13 @@ public record Mechanism(
     }
 
     static Mechanism of(String... sentences) {
-        return new Mechanism(List.of(sentences), Optional.empty(), List.of(), Optional.empty());
+        return new Mechanism(
+                List.of(sentences),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 
     Mechanism followedBy(String sentence) {
@@ -35,15 +48,32 @@ public record Mechanism(
                 Stream.concat(sentences.stream(), Stream.of(sentence)).toList(),
                 loop,
                 settings,
-                lead);
+                lead,
+                hosts,
+                entries);
     }
 
     Mechanism blaming(String... keys) {
-        return new Mechanism(sentences, loop, List.of(keys), lead);
+        return new Mechanism(sentences, loop, List.of(keys), lead, hosts, entries);
+    }
+
+    /// With further hosts or shards.
+    Mechanism naming(Object... names) {
+        return new Mechanism(
+                sentences,
+                loop,
+                settings,
+                lead,
+                Stream.concat(hosts.stream(), Stream.of(names).map(Object::toString)).toList(),
+                entries);
+    }
+
+    Mechanism citing(List<Integer> steps) {
+        return new Mechanism(sentences, loop, settings, lead, hosts, steps);
     }
 
     Mechanism with(Lead found) {
-        return new Mechanism(sentences, loop, settings, Optional.of(found));
+        return new Mechanism(sentences, loop, settings, Optional.of(found), hosts, entries);
     }
 
     /// With the sentences and the blame of another.
@@ -52,7 +82,9 @@ public record Mechanism(
                 Stream.concat(sentences.stream(), other.sentences.stream()).toList(),
                 loop,
                 Stream.concat(settings.stream(), other.settings.stream()).toList(),
-                lead);
+                lead,
+                Stream.concat(hosts.stream(), other.hosts.stream()).toList(),
+                entries);
     }
 
     /// Whether it blames the setting with a path.
@@ -84,7 +116,7 @@ public record Mechanism(
     }
 
     private Mechanism withLoop(String text) {
-        return new Mechanism(sentences, Optional.of(text), settings, lead);
+        return new Mechanism(sentences, Optional.of(text), settings, lead, hosts, entries);
     }
 
     private static String circle(String... steps) {

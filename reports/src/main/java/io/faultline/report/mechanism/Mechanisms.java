@@ -38,6 +38,7 @@ import io.faultline.report.invariant.Invariants;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.metric.Metrics;
 import io.faultline.report.metric.Statistic;
+import io.faultline.report.timeline.Culprits;
 import io.faultline.report.timeline.FaultPeriod;
 import io.faultline.report.timeline.FaultReader;
 import io.faultline.report.timeline.RunTimeline;
@@ -50,6 +51,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -170,6 +172,15 @@ public final class Mechanisms {
                 .findFirst()
                 .flatMap(it -> of(it, findings))
                 .or(() -> new RecoveryTrouble(modelRun()).escalation(witness));
+    }
+
+    /// What each host or shard was busy with when it was taken for failed.
+    public Function<String, List<Culprits.Busy>> busyPeriods() {
+        if (model.isPresent()) {
+            return new ShardFailures(modelRun())::busyPeriods;
+        }
+        var run = new HostRun(trace, timeline, clients);
+        return new Declarations(run, run.readBeliefs())::busyPeriods;
     }
 
     private static Optional<Mechanism> above(Threshold threshold, ModelRun run) {

@@ -33,6 +33,8 @@ import io.faultline.model.observation.Observed.Resumed;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.model.observation.Observed.TransferRerouted;
 import io.faultline.model.workload.Skip;
+import io.faultline.report.timeline.Culprits;
+import io.faultline.report.timeline.Interval;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -251,8 +253,7 @@ final class ShardFailures {
                 .toList();
     }
 
-    /// The shards for whose recovery it was ingesting data, as far as the trace names them. Whether
-    /// it is one shard, whose last failure before another one was a crash.
+    /// Whether it is one shard, whose last failure before another one was a crash.
     private boolean isOneCrashed(SortedSet<PartitionId> shards, Failure later) {
         if (shards.size() != 1) {
             return false;
@@ -303,7 +304,39 @@ final class ShardFailures {
     /// @param circumstance what goes before the first sentence, such as `after the load rose, `
     Mechanism overload(Failure failure, String circumstance) {
         var busy = busy(failure);
-        return Mechanism.of(Wording.capitalized(circumstance + busy) + ".", missed(failure) + ".");
+        return Mechanism.of(Wording.capitalized(circumstance + busy) + ".", missed(failure) + ".")
+                .naming(recovered(failure).stream().limit(2).toArray())
+                .naming(failure.shard);
+    }
+
+    /// The backlogs for which a shard was declared failed.
+    List<Culprits.Busy> busyPeriods(String shard) {
+        return failures.values().stream()
+                .filter(it -> it.backlog.isPresent() && it.shard.toString().equals(shard))
+                .limit(Culprits.MAX_PERIODS)
+                .map(this::busyPeriod)
+                .toList();
+    }
+
+    private Culprits.Busy busyPeriod(Failure failure) {
+        var backlog = failure.backlog.orElseThrow();
+        var from = recovered(failure);
+        from.remove(failure.shard);
+        var label =
+                switch (loadOf(failure)) {
+                    case TAKEOVER ->
+                            from.isEmpty()
+                                    ? "ingests data"
+                                    : "takes over " + Wording.some(from, "shard");
+                    case OWN_DATA -> "takes its data back";
+                    case PAUSE, INHERITED -> "serves requests";
+                    case UNKNOWN -> "works off its queue";
+                };
+        return new Culprits.Busy(
+                new Interval(backlog.at().nanos(), backlog.at().nanos() + backlog.nanos()),
+                label,
+                String.join(" ", overload(failure, "").sentences()),
+                failure.entry);
     }
 
     String busy(Failure failure) {
@@ -368,11 +401,11 @@ final class ShardFailures {
                         signal(failure),
                         isEnough(failure) ? "so" : "which is partly why",
                         limit(failure),
-                        fate(failure));
+                        outcome(failure));
     }
 
     /// What became of a shard that was not killed.
-    static String fate(Failure failure) {
+    static String outcome(Failure failure) {
         return isDeclared(failure) ? "declared failed" : "suspected";
     }
 

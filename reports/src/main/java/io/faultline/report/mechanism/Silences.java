@@ -52,7 +52,7 @@ record Silences(ModelRun run, ShardFailures failures) {
                                         failure.shard(),
                                         failures.limit(failure),
                                         it.where,
-                                        ShardFailures.fate(failure),
+                                        ShardFailures.outcome(failure),
                                         consequence)));
     }
 

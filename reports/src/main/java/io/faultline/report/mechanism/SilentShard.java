@@ -207,7 +207,7 @@ final class SilentShard {
                             .formatted(
                                     Quantity.count(laterFaults, "time"),
                                     failure.shard(),
-                                    ShardFailures.fate(failure),
+                                    ShardFailures.outcome(failure),
                                     Quantity.count(returns.size() + (isLost ? 1 : 0), "time")));
         }
         var members = run.protocol().members();
@@ -219,7 +219,7 @@ final class SilentShard {
                             ? ", without limit (no members.patience)"
                             : "";
             return mechanism.sustainedBy(
-                    failure.shard() + " is " + ShardFailures.fate(failure),
+                    failure.shard() + " is " + ShardFailures.outcome(failure),
                     "it refutes that" + limit,
                     "it is missed again");
         }
@@ -230,6 +230,8 @@ final class SilentShard {
                     default -> "it counts as healthy";
                 };
         return mechanism.sustainedBy(
-                failure.shard() + " is " + ShardFailures.fate(failure), back, "it is missed again");
+                failure.shard() + " is " + ShardFailures.outcome(failure),
+                back,
+                "it is missed again");
     }
 }

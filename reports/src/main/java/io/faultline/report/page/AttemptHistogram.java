@@ -35,7 +35,7 @@ public record AttemptHistogram(
     private static final int WIDTH = 760;
     private static final int HEIGHT = 110;
     private static final int LINE_HEIGHT = 14;
-    private static final int MARGIN = 30;
+    private static final int MARGIN = 64;
     private static final int BINS_PER_DECADE = 10;
     private static final int MAX_DEPENDENCIES = 12;
     private static final int MAX_PARTS = 50;
@@ -65,7 +65,7 @@ public record AttemptHistogram(
         if (dependencies.isEmpty()) {
             return;
         }
-        HtmlReport.section("attempts", "Latency by dependency" + scope, html);
+        html.section("attempts", "Latency by dependency" + scope);
         dependencies.stream().limit(MAX_DEPENDENCIES).forEach(it -> it.write(html));
         if (dependencies.size() > MAX_DEPENDENCIES) {
             html.write(
@@ -77,7 +77,7 @@ public record AttemptHistogram(
     private static void writeVisibility(Map<String, Measurement> measurements, Html html) {
         var key = ProgramMetrics.VISIBILITY_LATENCY.key();
         if (measurements.get(key) instanceof Samples delays && !delays.isEmpty()) {
-            HtmlReport.section("visibility", "Time until a write is visible", html);
+            html.section("visibility", "Time until a write is visible");
             var histogram = new AttemptHistogram(key, delays, Samples.of(), new LinkedHashMap<>());
             histogram.write(
                     Quantity.count(delays.count(), "write") + histogram.percentiles(),
@@ -110,7 +110,7 @@ public record AttemptHistogram(
                     });
         }
         if (!figures.toString().isEmpty()) {
-            HtmlReport.section("histograms", "Histograms", html);
+            html.section("histograms", "Histograms");
             html.appendRaw(figures.toString());
         }
     }
@@ -217,6 +217,15 @@ public record AttemptHistogram(
         var series = List.of(countsByBin(answered), countsByBin(abandoned));
         long most =
                 series.stream().flatMap(it -> it.values().stream()).max(Long::compare).orElse(1L);
+        // At most three powers of ten have room.
+        long factor = Math.powExact(10L, Math.ceilDiv(Long.toString(most).length(), 3));
+        for (long count = 1; count <= most; count *= factor) {
+            long y = bottom - height(count, most);
+            html.write(
+                    "<line class=\"s-grid\" x1=\"%s\" x2=\"%s\" y1=\"%s\" y2=\"%s\"/><text"
+                            + " class=\"f-muted\" x=\"%s\" y=\"%s\" text-anchor=\"end\">%s</text>",
+                    MARGIN, WIDTH - MARGIN, y, y, MARGIN - 5, y + 4, Quantity.count(count));
+        }
         for (int i = 0; i < series.size(); i++) {
             for (var bin : series.get(i).entrySet()) {
                 double from = (double) bin.getKey() / BINS_PER_DECADE;
@@ -224,11 +233,7 @@ public record AttemptHistogram(
                 long width = x.applyAsLong(to) - x.applyAsLong(from) - 1;
                 // Where both kinds share a bin, each takes half of it.
                 long own = series.get(1 - i).containsKey(bin.getKey()) ? width / 2 : width;
-                long height =
-                        Math.round(
-                                (HEIGHT - 4)
-                                        * StrictMath.log1p(bin.getValue())
-                                        / StrictMath.log1p(most));
+                long height = height(bin.getValue(), most);
                 html.write(
                         "<rect class=\"%s\" x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\"><title>%s"
                                 + " to %s: %s %s</title></rect>",
@@ -243,6 +248,10 @@ public record AttemptHistogram(
                         i == 0 ? counted : "abandoned");
             }
         }
+    }
+
+    private static long height(long count, long most) {
+        return Math.round((HEIGHT - 10) * StrictMath.log1p(count) / StrictMath.log1p(most));
     }
 
     private void writeMarkers(DoubleToLongFunction x, int bottom, Html html) {

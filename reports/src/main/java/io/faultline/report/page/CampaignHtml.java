@@ -9,42 +9,17 @@ import io.faultline.report.text.Quantity;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.Consumer;
 
-/// Building blocks (banner, fact list, copyable commands, small bar charts) of the HTML reports
-/// that cover many runs, in the same style as the report of a single run.
+/// Building blocks (banner, fact list, small bar charts) of the HTML reports that cover many runs,
+/// in the same style as the report of a single run.
 public final class CampaignHtml {
 
     private static final int SHADE_COUNT = 6;
 
     private CampaignHtml() {}
-
-    /// Renders a self-contained document.
-    public static String renderPage(String title, Consumer<Html> main) {
-        return Html.renderPage(
-                title + " – Faultline",
-                Html.readResource("report.css") + Html.readResource("campaign.css"),
-                List.of(Html.readResource("campaign.js")),
-                Optional.empty(),
-                main);
-    }
-
-    /// Renders a document that, while its campaign is in progress, reloads itself every few seconds
-    /// until the final report replaces it.
-    ///
-    /// @param howFar the progress; empty once the campaign has finished
-    public static String renderPage(String title, Optional<String> howFar, Consumer<Html> main) {
-        return howFar.isEmpty()
-                ? renderPage(title, main)
-                : Html.inProgressPage(
-                        title + " – Faultline",
-                        Html.readResource("report.css") + Html.readResource("campaign.css"),
-                        List.of(Html.readResource("campaign.js")),
-                        main);
-    }
 
     /// The headline of a report.
     ///
@@ -77,11 +52,22 @@ public final class CampaignHtml {
 
         /// @param counts numbers to show beside the headline, by label
         public void write(SequencedMap<String, Long> counts, Html html) {
+            write(counts, List.of(), html);
+        }
+
+        /// @param lines further sentences
+        public void write(List<String> lines, Html html) {
+            write(new LinkedHashMap<>(), lines, html);
+        }
+
+        public void write(SequencedMap<String, Long> counts, List<String> lines, Html html) {
             html.appendRaw("<header class=\"banner " + tone + "\">\n");
             html.appendRaw("<div class=\"mark\" aria-hidden=\"true\">" + mark + "</div>");
             html.write("<div><p class=\"kicker\">Faultline · %s", reportKind);
             html.write("</p>\n<h1><span class=\"word\">%s</span> %s</h1>\n", resultLabel, name);
-            html.write("<p>%s</p></div>\n", sentence);
+            html.write("<p class=\"why\"><b>%s</b></p>", sentence);
+            lines.forEach(it -> html.write("<p class=\"why\">%s</p>", it));
+            html.appendRaw("</div>\n");
             if (!counts.isEmpty()) {
                 html.appendRaw("<div class=\"tally\">");
                 counts.forEach((what, count) -> {
@@ -92,6 +78,26 @@ public final class CampaignHtml {
             }
             html.appendRaw("</header>\n");
         }
+    }
+
+    /// Writes a table of texts, whose first column has names.
+    public static void writeTable(
+            List<String> columns, List<List<String>> rows, int maxRows, Html html) {
+        html.appendRaw("<div class=\"card\">");
+        var table =
+                html.startTable("", rows.subList(0, Math.min(maxRows, rows.size())))
+                        .keyboardScrollable();
+        columns.forEach(table::textColumns);
+        table.writeRows(row -> {
+            html.write("<td><code>%s</code></td>", row.getFirst());
+            for (int i = 1; i < row.size(); i++) {
+                html.write("<td data-column=\"%s\">%s</td>", columns.get(i), row.get(i));
+            }
+        });
+        if (rows.size() > maxRows) {
+            html.appendElement("p", "… and " + (rows.size() - maxRows) + " more");
+        }
+        html.appendRaw("</div>\n");
     }
 
     /// Writes a list of short facts, one per line.
@@ -122,35 +128,6 @@ public final class CampaignHtml {
             }
             html.appendRaw("</dl></details>\n");
         }
-    }
-
-    /// Writes a section heading.
-    public static void writeSectionHeading(String title, Html html) {
-        html.write("<h2>%s</h2>\n", title);
-    }
-
-    /// Writes a command with a copy button.
-    ///
-    /// @param what a one-word label
-    public static void writeCommand(String what, String command, Html html) {
-        html.write("<div class=\"command\"><span class=\"what\">%s</span>", what);
-        html.appendElement("code", command);
-        writeCopyButton(what, html);
-        html.appendRaw("</div>\n");
-    }
-
-    /// Writes a multi-line text with a copy button.
-    ///
-    /// @param what the label of the text
-    public static void writeCopyableText(String what, String text, Html html) {
-        html.write("<div class=\"text\"><pre>%s</pre>", text);
-        writeCopyButton(what, html);
-        html.appendRaw("</div>\n");
-    }
-
-    private static void writeCopyButton(String what, Html html) {
-        html.write("<button type=\"button\" data-copy hidden aria-label=\"Copy: %s", what);
-        html.appendRaw("\">Copy</button>");
     }
 
     /// The CSS class of a heat map cell: the larger the fraction, the darker the cell.

@@ -39,7 +39,7 @@ record MetricsSection(Result result, Predicate<String> isShown, Html html) {
     static void writeForPrograms(Result result, Html html) {
         Predicate<String> isShown = name -> !name.startsWith("message");
         if (result.measurements().keySet().stream().anyMatch(isShown)) {
-            HtmlReport.section("metrics", "Metrics", html);
+            html.section("metrics", "Metrics");
             var measured = new MetricsSection(result, isShown, html);
             measured.writeLatencies(true);
             measured.writeCounts();

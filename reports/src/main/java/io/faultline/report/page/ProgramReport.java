@@ -2,13 +2,13 @@ package io.faultline.report.page;
 
 import io.faultline.model.RecordCopier;
 import io.faultline.report.Result;
-import io.faultline.report.ThreadFailure;
 import io.faultline.report.belief.BeliefHistory;
 import io.faultline.report.chart.SilenceHistogram;
 import io.faultline.report.chart.TimelineData;
 import io.faultline.report.diagnosis.FailureChain;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.program.Excerpts;
 import io.faultline.report.program.FindingBar;
@@ -16,7 +16,7 @@ import io.faultline.report.program.ProgramHtml;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.sequence.CallDiagram;
 import io.faultline.report.sequence.SequenceDiagram;
-import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Launcher;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,69 +33,92 @@ final class ProgramReport {
     /// Leaves room for styles and scripts.
     private static final int MAX_CONTENT_BYTES = 4_700_000;
 
-    private static final int MAX_STACK_BYTES = 300_000;
-
     /// A longer trace has no room for the data that `compare` reads.
     private static final int MAX_COMPARABLE_ENTRIES = 200_000;
 
     private ProgramReport() {}
 
-    static String renderPage(String title, Result whole, ProgramRun run) {
+    static String render(Page page, Result whole, ProgramRun run) {
         var result = withTruncatedSentences(whole);
+        boolean isOfSafety = HtmlReport.violatesSafety(result);
+        var sequence = result.messageSequence();
+        boolean showsSteps =
+                isOfSafety || result.mechanism().filter(it -> !it.entries().isEmpty()).isPresent();
+
         var above = Html.fragment();
-        HtmlReport.banner(result, above);
-        HtmlReport.overview(result, above);
-        ServiceCharts.write(result, above);
-        result.messageSequence().ifPresent(it -> SequenceDiagram.write(it, above));
-        CallDiagram.write(result.trace(), result.timeline(), above);
-        run.impactTable().ifPresent(table -> table.write(above));
+        RunBanner.write(result, above);
+        if (isOfSafety) {
+            sequence.ifPresent(it -> SequenceDiagram.write(it, above));
+        } else {
+            FigureCard.writeOverview(result, above);
+        }
+
         var below = Html.fragment();
-        HtmlReport.expectations(result, below);
-        HtmlReport.findings(result, below);
-        writeThreadFailures(result, below);
-        MetricsSection.writeForPrograms(result, below);
-        writeSilences(run.beliefs(), below);
-        AttemptHistogram.writeOfEntities(result.parts(), below);
-        AttemptHistogram.writeAll(result.measurements(), timeouts(result), "", below);
-        HtmlReport.next(result, below);
-        HtmlReport.facts(result, below);
-        var middle = Html.fragment();
-        ProgramHtml.write(
-                run,
-                result.verdict(),
-                findingBars(result.findings()),
-                MAX_CONTENT_BYTES - Excerpts.utf8Length(above) - Excerpts.utf8Length(below),
-                result.entityDetails().isEmpty(),
-                middle);
-        var content = above.toString() + middle + below;
+        if (!isOfSafety) {
+            below.foldedUnless(
+                    showsSteps, () -> sequence.ifPresent(it -> SequenceDiagram.write(it, below)));
+        }
+        // A verdict that held says what it covers.
+        below.foldedUnless(
+                result.reason().isEmpty(), () -> CheckSections.expectations(result, below));
+        below.folded(() -> writeDetails(result, run, below));
+
+        var middle =
+                new ProgramHtml(
+                        run,
+                        result.verdict(),
+                        findingBars(result.findings()),
+                        result.culprits(),
+                        MAX_CONTENT_BYTES
+                                - Excerpts.utf8Length(above)
+                                - Excerpts.utf8Length(below));
+        var content = Html.fragment();
+        content.appendRaw(above.toString());
+        var debugger =
+                Launcher.withCommand("replay", result.replay()).filter(_ -> sequence.isEmpty());
+        boolean leadsWithWitness = isOfSafety && sequence.isEmpty();
+        if (leadsWithWitness) {
+            middle.writeWitness(debugger, content);
+        }
+        middle.writeTimeline(content);
+
+        content.appendRaw(below.toString());
+        content.folded(() -> {
+            if (!leadsWithWitness) {
+                middle.writeWitness(debugger, content);
+            }
+            middle.writeLog(content);
+            RunBanner.writeFacts(result, content);
+        });
+
         // The marks of the timeline grow by their fill attributes.
         long room = MAX_CONTENT_BYTES - Excerpts.utf8Length(content) * 5L / 4;
-        return Html.renderPage(
-                title,
-                Html.readResource("report.css")
-                        + Html.readResource("program.css")
-                        + HtmlReport.sequenceStyle(result),
-                List.of(
-                        Html.readResource("program.js"),
-                        Html.readResource("report.js") + HtmlReport.sequenceScript(result)),
-                Optional.of(result)
-                        .filter(_ -> result.trace().size() <= MAX_COMPARABLE_ENTRIES)
-                        .map(TimelineData::toJson)
-                        .filter(data -> Excerpts.utf8Length(data) <= room),
-                html -> html.appendRaw(content));
+        return page.styledBy("program.css")
+                .withScript(Html.readResource("program.js"))
+                .withData(
+                        Optional.of(result)
+                                .filter(_ -> result.trace().size() <= MAX_COMPARABLE_ENTRIES)
+                                .map(TimelineData::toJson)
+                                .filter(data -> Excerpts.utf8Length(data) <= room))
+                .render(html -> html.appendRaw(content.toString()));
     }
 
-    /// Numbered as in the list of findings. A cascade is followed by a bar for each of its hosts.
+    private static void writeDetails(Result result, ProgramRun run, Html html) {
+        CheckSections.findings(result, html);
+        CallDiagram.write(result.trace(), result.timeline(), html);
+        run.impactTable().ifPresent(table -> table.write(html));
+        StackTraceSection.write(result, html);
+        MetricsSection.writeForPrograms(result, html);
+        writeSilences(run.beliefs(), html);
+        AttemptHistogram.writeOfEntities(result.parts(), html);
+        AttemptHistogram.writeAll(result.measurements(), timeouts(result), "", html);
+    }
+
+    /// A cascade is followed by a bar for each of its hosts.
     private static List<FindingBar> findingBars(List<Finding> findings) {
         var bars = new ArrayList<FindingBar>();
-        for (int i = 0; i < findings.size(); i++) {
-            var finding = findings.get(i);
-            var label =
-                    "#%s %s%s"
-                            .formatted(
-                                    i + 1,
-                                    finding.isCertain() ? "" : "suspected ",
-                                    finding.label());
+        for (var finding : findings) {
+            var label = (finding.isCertain() ? "" : "suspected ") + finding.label();
             bars.add(
                     new FindingBar(
                             finding.from(),
@@ -122,6 +145,7 @@ final class ProgramReport {
         if (!silences.isEmpty()) {
             var timeouts = new LinkedHashMap<String, Long>();
             beliefs.timeout().ifPresent(it -> timeouts.put("timeout", it));
+            html.section("silences", "Silences");
             new SilenceHistogram(silences, timeouts).write(html);
         }
     }
@@ -152,30 +176,5 @@ final class ProgramReport {
                 result.verdict().with(checks, result.verdict().notes()),
                 "found",
                 found);
-    }
-
-    private static void writeThreadFailures(Result result, Html html) {
-        var failures = ThreadFailure.in(result.trace());
-        if (failures.isEmpty()) {
-            return;
-        }
-        HtmlReport.section("threads", "Stack traces", html);
-        int left = MAX_STACK_BYTES;
-        int omitted = 0;
-        for (var failure : failures) {
-            var card = Html.fragment();
-            failure.write(card);
-            if (Excerpts.utf8Length(card) <= left) {
-                left -= Excerpts.utf8Length(card);
-                html.appendRaw(card.toString());
-            } else {
-                omitted++;
-            }
-        }
-        if (omitted > 0) {
-            html.write(
-                    "<p class=\"note\">Omitted: %s; see <code>result.json</code>.</p>\n",
-                    Quantity.count(omitted, "stack trace"));
-        }
     }
 }

@@ -43,7 +43,7 @@ public final class EvidenceHtml {
                     i == 0 ? " open" : "",
                     evidence.check(),
                     Timestamps.formatInstant(evidence.time()));
-            new EvidenceHtml(evidence.wordsToHighlight(), isInLog, html).write(evidence);
+            new EvidenceHtml(evidence.wordsToHighlight(), isInLog, html).write(evidence, i == 0);
             evidence.dump()
                     .ifPresent(dump -> HostStacksHtml.write(dump, MAX_DUMP_BYTES / dumps, html));
             html.appendRaw("</details>\n");
@@ -55,11 +55,13 @@ public final class EvidenceHtml {
         new EvidenceHtml(List.of(), _ -> false, html).writeSection(title, lines);
     }
 
-    private void write(Evidence evidence) {
-        evidence.witness()
-                .ifPresentOrElse(
-                        line -> writeLines("quote", List.of(line)),
-                        () -> html.appendElement("p", evidence.finding() + "."));
+    private void write(Evidence evidence, boolean isFirst) {
+        // The banner has the finding of the first check.
+        if (evidence.witness().isPresent()) {
+            writeLines("quote", List.of(evidence.witness().get()));
+        } else if (!isFirst) {
+            html.appendElement("p", evidence.finding() + ".");
+        }
         evidence.causesSection().ifPresent(it -> writeSection(it.title(), it.content()));
         evidence.suspectsSection().ifPresent(it -> writeSection(it.title(), it.content()));
         if (!evidence.operations().isEmpty()) {

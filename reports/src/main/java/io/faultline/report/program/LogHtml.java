@@ -169,7 +169,6 @@ final class LogHtml {
                     Quantity.count(shortenedCount, "line"), Excerpts.MAX_LINE_LENGTH);
         }
         html.appendRaw("Lines in italics are events, not program output.");
-        html.appendRaw(" The full output is in <a href=\"hosts/merged.log\">hosts/merged.log</a>");
-        html.appendRaw("; <code>faultline logs</code> filters it.</p>\n");
+        html.appendRaw(" <code>faultline logs</code> prints and filters the full output.</p>\n");
     }
 }

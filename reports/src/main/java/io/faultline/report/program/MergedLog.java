@@ -7,6 +7,7 @@ import static io.faultline.report.text.LogLevel.WARN;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
+import io.faultline.model.observation.EntityObserved.BeliefChanged;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.NodeCrashed;
@@ -44,6 +45,7 @@ import io.faultline.model.observation.SocketObserved.AddressChanged;
 import io.faultline.model.observation.SocketObserved.AliasMoved;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.report.belief.StatusChange;
 import io.faultline.report.program.HostLine.Origin;
 import io.faultline.report.program.LogClassifier.Part;
 import io.faultline.report.program.LogLine.Source;
@@ -59,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Streams the merged log of a run: the output of all programs, interleaved in time order with
 /// events such as faults, crashes and restarts. It selects the entries of the trace and assigns
@@ -110,12 +113,22 @@ public final class MergedLog {
     }
 
     /// Reads the log for a report, which also shows all other observations of programs, such as
-    /// opened ports and stalled threads.
+    /// opened ports, stalled threads and declared failures.
     static void forEachLine(ProgramRun run, Consumer<LogLine> reader) {
         var kinds = new ArrayList<Class<?>>(LOGGED_KINDS);
         kinds.add(ProgramObserved.class);
         var lines = new ReportLines(run);
-        run.trace().only(kinds).forEach(entry -> reader.accept(lines.toLogLine(entry)));
+        kinds.add(BeliefChanged.class);
+        var declarations =
+                run.beliefs().changes().stream()
+                        .filter(StatusChange::isDeclaration)
+                        .map(StatusChange::entry)
+                        .collect(Collectors.toSet());
+        for (var entry : run.trace().only(kinds)) {
+            if (!(entry.what() instanceof BeliefChanged) || declarations.contains(entry.index())) {
+                reader.accept(lines.toLogLine(entry));
+            }
+        }
     }
 
     /// @param entry an observation of one of the [#LOGGED_KINDS]
@@ -177,6 +190,8 @@ public final class MergedLog {
                     yield eventLine(
                             entry, INFO, fault.numberedLabel() + " ends: " + fault.summary());
                 }
+                case BeliefChanged it ->
+                        eventLine(entry, INFO, "declares " + it.peer() + " failed");
                 case ProgramObserved it -> programEventLine(entry, it);
                 case ConnectionFailed it -> eventLine(entry, WARN, describe(it));
                 case ConnectionDisrupted it -> eventLine(entry, INFO, describe(it));

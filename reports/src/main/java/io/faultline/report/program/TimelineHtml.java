@@ -5,6 +5,7 @@ import io.faultline.report.belief.Standing;
 import io.faultline.report.html.Html;
 import io.faultline.report.invariant.history.ClientCall.Status;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.timeline.Culprits;
 
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -22,6 +23,9 @@ final class TimelineHtml {
     private static final int MAX_CONNECTION_LANE_BYTES = 250_000;
     private static final int MAX_LANES = 100;
 
+    /// Those of three services.
+    private static final int MAX_SERVICE_LANES = 6;
+
     private final ProgramRun run;
     private final List<Evidence> evidence;
     private final List<SimTime> cursorTimes;
@@ -34,7 +38,7 @@ final class TimelineHtml {
         cursorTimes = evidence.stream().limit(1).map(Evidence::time).toList();
     }
 
-    void write(List<FindingBar> findings) {
+    void write(List<FindingBar> findings, Culprits culprits) {
         html.write(
                 "<div class=\"card\" id=\"lanes\" data-end=\"%s\"",
                 Timestamps.formatSeconds(run.endTime().nanos()));
@@ -51,14 +55,31 @@ final class TimelineHtml {
                 <button type="button" id="earlier" aria-label="Earlier">←</button>\
                 <button type="button" id="later" aria-label="Later">→</button>\
                 <button type="button" id="whole">Whole run</button>\
-                <span>Click to scroll the log; drag to zoom.</span></div>
+                <span>Click a bar for its cause; drag to zoom.</span></div>
                 <div id="tracks"><div id="cursor" hidden></div><div id="selection" hidden></div>
                 """);
         TimeAxis.write(run.endTime(), html);
         boolean isMerged = writeLanes(FindingBar.toLanes(findings), MAX_FINDING_LANE_BYTES);
-        isMerged |= writeLanes(HostLanes.of(run, evidence), MAX_HOST_LANE_BYTES);
-        isMerged |= writeLanes(ClientLanes.of(run), MAX_CLIENT_LANE_BYTES);
+        var hosts = HostLanes.of(run, evidence, culprits);
+        isMerged |= writeLanes(hosts.first(), MAX_HOST_LANE_BYTES);
+        var services = new ServiceLanes(run).lanes();
+        int shown = Math.min(MAX_SERVICE_LANES, services.size());
+        isMerged |= writeLanes(services.subList(0, shown), MAX_CHART_BYTES);
         isMerged |= writeLanes(ClientLanes.throughputAndLatencyCharts(run), MAX_CHART_BYTES);
+        isMerged |=
+                writeFold(
+                        "services",
+                        "The other services",
+                        services.subList(shown, services.size()),
+                        MAX_CHART_BYTES);
+        isMerged |=
+                writeFold("others", "Each of the other hosts", hosts.rest(), MAX_HOST_LANE_BYTES);
+        isMerged |=
+                writeFold(
+                        "calls",
+                        "Each call of the clients",
+                        ClientLanes.of(run),
+                        MAX_CLIENT_LANE_BYTES);
         var connections = ConnectionLanes.of(run);
         if (!connections.isEmpty()) {
             html.write(
@@ -72,7 +93,7 @@ final class TimelineHtml {
             writeLegendDot("f-muted", "lost packet");
             html.appendRaw("</ul></details>\n");
         }
-        html.appendRaw("</div>\n<p id=\"picked\" class=\"note\" role=\"status\" hidden></p>\n");
+        html.appendRaw("<p id=\"picked\" class=\"tip\" role=\"status\" hidden></p></div>\n");
         writeLegend();
         if (isMerged) {
             html.appendRaw(
@@ -80,6 +101,16 @@ final class TimelineHtml {
             html.appendRaw(" the same kind are merged; their tooltips give the count.</p>\n");
         }
         html.appendRaw("</div>\n");
+    }
+
+    private boolean writeFold(String id, String title, List<Lane> lanes, int budget) {
+        if (lanes.isEmpty()) {
+            return false;
+        }
+        html.write("<details id=\"%s\"><summary>%s</summary>\n", id, title);
+        boolean isMerged = writeLanes(lanes, budget);
+        html.appendRaw("</details>\n");
+        return isMerged;
     }
 
     /// Shares a budget among lanes; the smaller ones leave their remainder to the larger ones.
@@ -118,6 +149,7 @@ final class TimelineHtml {
             for (var standing : Standing.values()) {
                 writeLegendBar(HostLanes.cssClass(standing), 18, standing.label());
             }
+            writeLegendBar("f-busy", 18, "busy before a false failure");
         }
         writeLegendBar("f-bad", 2, "warning or error");
         if (!run.calls().isEmpty()) {
@@ -140,6 +172,10 @@ final class TimelineHtml {
     }
 
     private void writeLegendBar(String ink, int width, String meaning) {
+        writeLegendBar(ink, width, meaning, html);
+    }
+
+    static void writeLegendBar(String ink, int width, String meaning, Html html) {
         html.write(
                 "<li><svg class=\"sign\" width=\"%s\" height=\"12\"><rect class=\"%s\""
                         + " width=\"%s\" height=\"12\"/></svg>%s</li>",

@@ -5,6 +5,7 @@ import io.faultline.model.entity.StateRecorder.Point;
 import io.faultline.model.entity.StateRecorder.Variable;
 import io.faultline.model.observation.EntityObserved.InvariantViolated;
 import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.mechanism.Mechanism;
 import io.faultline.report.program.Evidence;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.timeline.HostStatus;
@@ -41,10 +42,16 @@ public final class MessageSequence {
     /// Present after a violation of liveness, and for hints without a violation.
     private final Optional<Stall> stall;
 
+    private final boolean isOfMechanism;
     private final StepSelection selection;
     private final List<String> lanes;
 
-    public MessageSequence(EntityDetails details, Verdict verdict, ClientHistory history) {
+    /// @param mechanism present if it names steps, which are then shown instead of a cycle
+    public MessageSequence(
+            EntityDetails details,
+            Verdict verdict,
+            ClientHistory history,
+            Optional<Mechanism> mechanism) {
         this.details = details;
         messages = details.messages();
         var timeline = new RunTimeline(messages.trace());
@@ -88,19 +95,26 @@ public final class MessageSequence {
                                 hosts.stream())
                         .distinct()
                         .toList();
-        selection =
-                new StepSelection(
-                        messages,
-                        timeline,
-                        witnesses,
-                        changes.changes().reversed().stream()
-                                .map(ChangeRecorder.Change::entry)
-                                .distinct()
-                                .limit(MAX_CHANGED_STEPS)
-                                .toList(),
-                        anomaly.isPresent() ? List.of() : involved);
-        stall.ifPresent(
-                it -> it.repetitions().forEach(repeated -> selection.add(repeated.second())));
+        isOfMechanism = mechanism.isPresent();
+        if (isOfMechanism) {
+            selection =
+                    new StepSelection(
+                            messages, timeline, mechanism.get().entries(), mechanism.get().hosts());
+        } else {
+            selection =
+                    new StepSelection(
+                            messages,
+                            timeline,
+                            witnesses,
+                            changes.changes().reversed().stream()
+                                    .map(ChangeRecorder.Change::entry)
+                                    .distinct()
+                                    .limit(MAX_CHANGED_STEPS)
+                                    .toList(),
+                            anomaly.isPresent() ? List.of() : involved);
+            stall.ifPresent(
+                    it -> it.repetitions().forEach(repeated -> selection.add(repeated.second())));
+        }
         lanes =
                 Stream.concat(hosts.stream(), selection.lanes().stream())
                         .filter(selection.lanes()::contains)
@@ -214,7 +228,12 @@ public final class MessageSequence {
         return step.index() == witness;
     }
 
-    boolean isDirectCause(Step step) {
+    /// Whether a step is a direct cause, or one that the mechanism names.
+    boolean isMarked(Step step) {
+        return isOfMechanism ? selection.isDirectCause(step) : isDirectCause(step);
+    }
+
+    private boolean isDirectCause(Step step) {
         return witness >= 0
                 && violation.orElseThrow().concern() == Concern.SAFETY
                 && selection.isDirectCause(step);

@@ -54,8 +54,7 @@ public final class SequenceDiagram {
         var caption = Html.fragment();
         caption.write(
                 "%s Time runs downwards, and a message appears when it arrives or is dropped."
-                    + " Select a step to see %s; <code>faultline replay</code> prints the omitted"
-                    + " steps too.",
+                    + " Select a step to see %s; <code>faultline replay</code> prints all steps.",
                 sequence.violation()
                         .map(it ->
                                 "The steps that led to the violation of "
@@ -67,7 +66,8 @@ public final class SequenceDiagram {
     }
 
     static void writeFrame(String title, Html caption, Lifelines lifelines, Html rows, Html html) {
-        html.write("<h2 id=\"sequence\">%s</h2>\n<div class=\"card sequence\">", title);
+        html.section("sequence", title);
+        html.appendRaw("<div class=\"card sequence\">");
         html.appendRaw("<p class=\"look\">" + caption + "</p>");
         lifelines.writeLegend(html);
         html.appendRaw(
@@ -91,7 +91,7 @@ public final class SequenceDiagram {
                 "<details><summary class=\"step%s\"><time>%s</time>",
                 sequence.isWitness(step)
                         ? " cause failure"
-                        : sequence.isDirectCause(step) ? " cause" : "",
+                        : sequence.isMarked(step) ? " cause" : "",
                 Quantity.inMilliseconds(step.entry().time().toString()));
         lifelines.write(Optional.of(step), rows);
         rows.write(

@@ -31,6 +31,10 @@ final class StepSelection {
     private static final int MAX_LANES = 8;
     private static final int MAX_STEPS = 100;
     private static final int MAX_LINK_STEPS = 25;
+
+    /// With more, the steps that a mechanism names would not be on one screen.
+    private static final int MAX_CONTEXT_STEPS = 9;
+
     private static final int LONG_CHAIN = 8;
     private static final int SHORT_CHAIN = 4;
 
@@ -43,6 +47,8 @@ final class StepSelection {
     private final Map<String, Long> horizons = new LinkedHashMap<>();
 
     private final Map<List<?>, Integer> counts = new HashMap<>();
+
+    private int maxLanes = MAX_LANES;
 
     /// The steps that were taken only as the last message of their kind on their link.
     private int linkSteps;
@@ -69,6 +75,24 @@ final class StepSelection {
             stepAt(i).ifPresent(this::consider);
         }
         addLostWrites();
+    }
+
+    /// Chooses some steps, and the last ones before them among some entities alone.
+    StepSelection(
+            EntityDetails.Messages messages,
+            RunTimeline timeline,
+            List<Integer> named,
+            List<String> lanes) {
+        this.messages = messages;
+        this.timeline = timeline;
+        int last = Collections.max(named);
+        lanes.forEach(it -> extend(it, messages.trace().get(last).time().nanos()));
+        maxLanes = horizons.size();
+        named.forEach(it -> stepAt(it).ifPresent(this::add));
+        directCauses.addAll(steps.keySet());
+        for (int i = last; i >= 0 && steps.size() < MAX_CONTEXT_STEPS; i--) {
+            stepAt(i).ifPresent(this::consider);
+        }
     }
 
     /// The writes that the entities of the direct causes lost are causes too, with their last
@@ -116,7 +140,7 @@ final class StepSelection {
 
     /// @return false if there is no room for another lane
     private boolean extend(String lane, long time) {
-        boolean hasRoom = horizons.size() < MAX_LANES || horizons.containsKey(lane);
+        boolean hasRoom = horizons.size() < maxLanes || horizons.containsKey(lane);
         if (hasRoom
                 && (timeline.hosts().isEmpty()
                         ? !lane.isEmpty()

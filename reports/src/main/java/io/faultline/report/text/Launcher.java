@@ -2,12 +2,14 @@ package io.faultline.report.text;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Rewrites suggested `./faultline …` commands so that they work from a given directory, using a
 /// relative path to the launcher script or its name on the `PATH`.
 ///
-/// Stored results always say `./faultline`, wherever the run was started, so that identical runs
-/// produce identical files.
+/// JSON and text files always say `./faultline`, so that identical runs produce identical files.
 public final class Launcher {
 
     /// The system property with the launcher's directory; default: the working directory.
@@ -18,7 +20,39 @@ public final class Launcher {
 
     private static final String LOCAL_LAUNCHER = "./faultline";
 
+    private static final String RUN = LOCAL_LAUNCHER + " run ";
+
+    /// Surrounds a file in a command whose path is relative to the page that shows it.
+    public static final String FILE_MARK = "\0";
+
     private Launcher() {}
+
+    /// The same arguments for another command; empty if the run is not repeated by `faultline run`.
+    public static Optional<String> withCommand(String name, String replay) {
+        return Optional.of(replay)
+                .filter(it -> it.startsWith(RUN))
+                .map(it -> LOCAL_LAUNCHER + " " + name + " " + it.substring(RUN.length()));
+    }
+
+    /// The values of `--set` in a command.
+    public static List<String> settingsIn(String command) {
+        var words = ShellWords.split(command);
+        return IntStream.range(1, words.size())
+                .filter(i -> words.get(i - 1).equals("--set"))
+                .mapToObj(words::get)
+                .toList();
+    }
+
+    /// The command that runs a scenario beside a page, with the class path of another command.
+    public static String runBesidePage(String file, String replay) {
+        var words = ShellWords.split(replay);
+        int option = words.indexOf("--class-path");
+        return RUN
+                + FILE_MARK
+                + file
+                + FILE_MARK
+                + (option < 0 ? "" : " " + ShellWords.joined(words.subList(option, option + 2)));
+    }
 
     /// Rewrites a command that begins with `./faultline` to work from a directory.
     public static String in(Path folder, String command) throws IOException {

@@ -1,6 +1,7 @@
 package io.faultline.report.text;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 
@@ -9,6 +10,12 @@ import java.util.List;
 public final class NameRanges {
 
     private static final int MAX_DIGITS = 9;
+
+    /// Puts `shard2` before `shard10`.
+    public static final Comparator<String> NATURAL_ORDER =
+            Comparator.comparing((String it) -> it.substring(0, numberStart(it)))
+                    .thenComparingInt(String::length)
+                    .thenComparing(Comparator.naturalOrder());
 
     private NameRanges() {}
 

@@ -135,6 +135,16 @@
     drawCursor();
   });
 
+  // Shows a text beside the pointer, until the next click. Touch screens have no tooltips.
+  function explain(text, event) {
+    const tip = byId("picked"), box = tracks.getBoundingClientRect();
+    tip.textContent = text;
+    tip.hidden = !text;
+    tip.style.left = Math.max(0, Math.min(event.clientX - box.left, box.width - tip.offsetWidth)) + "px";
+    tip.style.top = event.clientY - box.top + 14 + "px";
+  }
+  addEventListener("pointerdown", () => { byId("picked").hidden = true; });
+
   let drag = null;
   tracks.addEventListener("pointerdown", event => {
     if (event.button !== 0 || !event.target.closest(".lane > svg")) return;
@@ -156,9 +166,7 @@
     if (Math.abs(event.clientX - drag.x) > 5) {
       zoom(Math.min(drag.time, time), Math.max(drag.time, time));
     } else {
-      // Touch screens have no tooltips.
-      byId("picked").textContent = drag.title;
-      byId("picked").hidden = !drag.title;
+      explain(drag.title, event);
       goTo(time);
     }
   });
@@ -184,6 +192,7 @@
         byId("level").value = "0";
         zoom(0, end);
       }
+      byId("output").open = true;
       cursor = line.time;
       select(line);
       log.scrollIntoView({ block: "end" });
@@ -191,6 +200,7 @@
     });
   }
 
+  byId("output").addEventListener("toggle", () => select(current));
   all(".controls").forEach(controls => { controls.hidden = false; });
   zoom(0, end);
 })();

@@ -2,13 +2,12 @@ package io.faultline.scenario.calibrate;
 
 import io.faultline.report.chart.CdfChart;
 import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.report.json.JsonObject;
-import io.faultline.report.page.CampaignHtml;
 import io.faultline.report.page.CampaignHtml.Banner;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.format.Numbers;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 
@@ -148,8 +147,8 @@ public record FitReport(
     ///
     /// @param scenario the command-line arguments that select the scenario
     public String htmlReport(String scenario) {
-        return CampaignHtml.renderPage(
-                "Measured and predicted: " + scenarioName, html -> writeHtml(scenario, html));
+        return new Page("Measured and predicted: " + scenarioName)
+                .render(html -> writeHtml(scenario, html));
     }
 
     private void writeHtml(String scenario, Html html) {
@@ -163,8 +162,8 @@ public record FitReport(
                         Character.toUpperCase(conclusion().charAt(0))
                                 + conclusion().substring(1)
                                 + ".")
-                .write(new LinkedHashMap<>(), html);
-        CampaignHtml.writeSectionHeading(metric, html);
+                .write(List.of(), html);
+        html.section(metric);
         html.appendRaw("<div class=\"card\">");
         html.appendRaw(new CdfChart(metric, fit.measured(), fit.predicted()).toSvg());
         html.appendRaw("</div>\n<div class=\"card\">");
@@ -177,14 +176,13 @@ public record FitReport(
         });
         html.appendRaw("</div>\n");
         if (!fits) {
-            CampaignHtml.writeSectionHeading("Settings that would explain the difference", html);
+            html.section("Settings that would explain the difference");
             html.appendElement("p", suggestionsHeading());
             bestSuggestions()
                     .forEach(explanation ->
-                            CampaignHtml.writeCommand(
+                            html.writeCommand(
                                     "run",
-                                    "./faultline run " + scenario + " " + setOption(explanation),
-                                    html));
+                                    "./faultline run " + scenario + " " + setOption(explanation)));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.faultline.scenario.compare;
 
 import io.faultline.model.Kind;
 import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.report.html.SynchronizedTimelines;
 import io.faultline.report.html.SynchronizedTimelines.Told;
 import io.faultline.report.page.CampaignHtml;
@@ -15,7 +16,6 @@ import io.faultline.scenario.store.StoredRuns.Made;
 import io.faultline.scenario.store.StoredRuns.Row;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,7 +52,7 @@ record ComparisonPage(
     String render() {
         var title = "compare: " + comparison.pairing().after().scenarioName();
         if (baseTimeline.isEmpty() || newTimeline.isEmpty()) {
-            return CampaignHtml.renderPage(title, html -> writeBody(Optional.empty(), html));
+            return new Page(title).render(html -> writeBody(Optional.empty(), html));
         }
         var both =
                 new SynchronizedTimelines(
@@ -90,8 +90,10 @@ record ComparisonPage(
             writeDivergence(
                     FirstDivergence.of(baseTimeline.orElseThrow(), newTimeline.orElseThrow()),
                     html);
-            CampaignHtml.writeSectionHeading("Aligned timelines", html);
-            timelines.get().write(html);
+            html.folded(() -> {
+                html.section("Aligned timelines");
+                timelines.get().write(html);
+            });
         } else if (comparison.pairing().before().kind() == Made.RUN) {
             html.appendRaw(
                     "<p class=\"note\">No timelines: report.html is missing from one of the");
@@ -124,7 +126,7 @@ record ComparisonPage(
                         Html.capitalise(word),
                         comparison.pairing().after().scenarioName(),
                         Html.capitalise(Quantity.inMilliseconds(reason)) + ".")
-                .write(new LinkedHashMap<>(), html);
+                .write(List.of(), html);
     }
 
     private void writeSide(String name, StoredRuns runs, Html html) {
@@ -167,7 +169,7 @@ record ComparisonPage(
     private void writeSettings(Html html) {
         var settings = comparison.changedSettings();
         if (!settings.isEmpty()) {
-            CampaignHtml.writeSectionHeading("Settings that differ", html);
+            html.section("Settings that differ");
             writeTable(
                     List.of("Setting", "Base", "New"),
                     settings.stream()
@@ -186,25 +188,11 @@ record ComparisonPage(
     }
 
     private static void writeTable(List<String> columns, List<List<String>> rows, Html html) {
-        html.appendRaw("<div class=\"card\">");
-        var table =
-                html.startTable("", rows.subList(0, Math.min(MAX_ROWS, rows.size())))
-                        .keyboardScrollable();
-        columns.forEach(table::textColumns);
-        table.writeRows(row -> {
-            html.write("<td><code>%s</code></td>", row.getFirst());
-            for (int i = 1; i < row.size(); i++) {
-                html.write("<td data-column=\"%s\">%s</td>", columns.get(i), row.get(i));
-            }
-        });
-        if (rows.size() > MAX_ROWS) {
-            html.appendElement("p", "… and " + (rows.size() - MAX_ROWS) + " more");
-        }
-        html.appendRaw("</div>\n");
+        CampaignHtml.writeTable(columns, rows, MAX_ROWS, html);
     }
 
     private static void writeDivergence(FirstDivergence fork, Html html) {
-        CampaignHtml.writeSectionHeading("First divergence", html);
+        html.section("First divergence");
         if (fork.isIdentical()) {
             html.appendElement("p", "None: both reports show the same events.");
             return;
@@ -238,11 +226,10 @@ record ComparisonPage(
         if (table.isEmpty()) {
             return;
         }
-        CampaignHtml.writeSectionHeading(
+        html.section(
                 shown.isEmpty()
                         ? "Metrics that differ, possibly due to noise"
-                        : "Metrics that differ significantly",
-                html);
+                        : "Metrics that differ significantly");
         writeTable(
                 COLUMNS,
                 table.stream()
@@ -258,7 +245,7 @@ record ComparisonPage(
 
     private static void writeFailures(String title, List<Failures> failures, Html html) {
         if (!failures.isEmpty()) {
-            CampaignHtml.writeSectionHeading(title, html);
+            html.section(title);
             writeTable(
                     List.of("Failure", "Runs", "Example seed"),
                     failures.stream()
@@ -275,7 +262,7 @@ record ComparisonPage(
 
     private void writeConditions(Html html) {
         if (!comparison.usesDefaultConditions()) {
-            CampaignHtml.writeSectionHeading("Regression conditions", html);
+            html.section("Regression conditions");
             writeTable(
                     List.of("Condition", "Result"),
                     comparison.answersByCondition().entrySet().stream()

@@ -3,7 +3,6 @@ package io.faultline.scenario.compare;
 import io.faultline.kernel.SimTime;
 import io.faultline.report.html.Html;
 import io.faultline.report.json.JsonObject;
-import io.faultline.report.page.CampaignHtml;
 import io.faultline.report.program.HostLine;
 import io.faultline.report.program.LogDigest;
 import io.faultline.report.text.Quantity;
@@ -135,7 +134,7 @@ record LogComparison(List<Line> differingLines, int omittedLines) {
     }
 
     void writeHtml(Html html) {
-        CampaignHtml.writeSectionHeading(TITLE, html);
+        html.section(TITLE);
         html.write("<div class=\"card\"><p class=\"note\">%s.</p>\n", Html.capitalise(caption()));
         if (!differingLines.isEmpty()) {
             var table =

@@ -1,12 +1,14 @@
 package io.faultline.scenario.estimate;
 
 import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.report.page.CampaignHtml;
 import io.faultline.report.page.CampaignHtml.Banner;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.Confidence;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -16,7 +18,7 @@ import java.util.stream.IntStream;
 /// @param scenarioName the name of the scenario
 /// @param estimateSoFar the estimate so far; empty if no repetition is complete
 /// @param isComplete whether all repetitions are complete
-/// @param replayCommand the command that reproduces the estimate
+/// @param replayCommand the command that reproduces the estimate; empty if it was not stored
 /// @param version the Faultline versions that executed the runs
 public record EstimatePage(
         String scenarioName,
@@ -31,24 +33,24 @@ public record EstimatePage(
     ///
     /// @param howFar the progress text, if the estimate is still running
     public String render(Optional<String> howFar) {
-        return CampaignHtml.renderPage(
-                "estimate: " + scenarioName, howFar, html -> writeBody(howFar, html));
+        return new Page("estimate: " + scenarioName)
+                .reloading(howFar.isPresent())
+                .render(html -> writeBody(howFar, html));
     }
 
     private void writeBody(Optional<String> howFar, Html html) {
         howFar.map(words -> Banner.inProgress("estimate", scenarioName, words))
                 .orElseGet(this::banner)
-                .write(new LinkedHashMap<>(), html);
+                .write(List.of(), html);
         estimateSoFar.ifPresentOrElse(
                 it -> {
                     writeSummary(it, html);
                     writeLevels(it, html);
                 },
                 () -> html.appendRaw("<p class=\"note\">No repetition is complete yet.</p>\n"));
-        CampaignHtml.writeSectionHeading("Reproduce the estimate", html);
-        html.appendRaw("<div class=\"card\">");
-        CampaignHtml.writeCommand("Estimate", replayCommand, html);
-        html.appendRaw("</div>\n");
+        if (!replayCommand.isEmpty()) {
+            html.writeCommand("Reproduce", replayCommand);
+        }
     }
 
     private Banner banner() {
@@ -97,10 +99,10 @@ public record EstimatePage(
     }
 
     private static void writeLevels(RareEventEstimate estimate, Html html) {
-        CampaignHtml.writeSectionHeading("Steps towards the event", html);
+        html.section("Steps towards the event");
         html.appendRaw("<div class=\"card\">");
         var indices = IntStream.range(0, estimate.levels().size()).boxed().toList();
-        var table = html.startTable("numbers steps", indices).textColumns("Step");
+        var table = html.startTable("numbers levels", indices).textColumns("Step");
         table.numberColumns("Runs", "Reached").textColumns("Fraction");
         table.writeRows(i -> {
             var step = estimate.levels().get(i);

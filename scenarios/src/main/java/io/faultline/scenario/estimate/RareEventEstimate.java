@@ -99,7 +99,11 @@ public record RareEventEstimate(
     /// @param isPlain whether the log holds plain Monte Carlo runs
     public static Optional<RareEventEstimate> partialEstimate(
             RareEvent peril, SplittingLog made, boolean isPlain) {
-        var all = made.allResults();
+        return partialEstimate(peril, made.allResults(), isPlain);
+    }
+
+    static Optional<RareEventEstimate> partialEstimate(
+            RareEvent peril, List<List<Step>> all, boolean isPlain) {
         return all.isEmpty()
                 ? Optional.empty()
                 : Optional.of(isPlain ? fromMonteCarloRuns(peril, all) : ofRepetitions(peril, all));

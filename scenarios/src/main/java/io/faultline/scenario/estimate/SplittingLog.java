@@ -4,7 +4,10 @@ import io.faultline.model.Require;
 import io.faultline.report.WholeFile;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.ShellWords;
+import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.DirectoryLock;
 import io.faultline.scenario.campaign.Fields;
@@ -26,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -91,6 +95,34 @@ public final class SplittingLog implements AutoCloseable {
         return lockAndOpen(
                 folder,
                 file -> resumableContent(file, formatPlanLine(scenario, peril, runs), ours));
+    }
+
+    /// The page of the estimate in a directory, which is only read.
+    public static EstimatePage pageOf(Path folder) throws IOException {
+        var file = folder.resolve(FILE_NAME);
+        var text = Files.readString(file);
+        var whole = text.substring(0, text.lastIndexOf('\n') + 1);
+        var plan = Fields.read(text.lines().findFirst().orElse(""));
+        var scenario =
+                new ScenarioParser(Judge.VOCABULARY)
+                        .parse(new Source(file.toString(), plan.text("scenario")), Map.of());
+        var results =
+                List.copyOf(
+                        new TreeMap<>(
+                                        resultsBySeed(
+                                                file, whole.replace(COMPLETION_MARKER + "\n", "")))
+                                .values());
+        var estimate =
+                RareEventEstimate.partialEstimate(
+                        RareEvent.of(plan.text("event"), scenario),
+                        results,
+                        plan.number("runs") == 0);
+        return new EstimatePage(
+                scenario.name(),
+                estimate,
+                whole.endsWith(COMPLETION_MARKER + "\n") && estimate.isPresent(),
+                "",
+                VersionStamp.in(text).describe());
     }
 
     /// The versions of Faultline that produced the estimate in a directory.

@@ -1,9 +1,13 @@
 package io.faultline.scenario.explain;
 
+import io.faultline.model.Kind;
 import io.faultline.report.Result;
 import io.faultline.report.html.Html;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.mechanism.Mechanism;
+import io.faultline.report.page.CampaignHtml.Banner;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.remedy.Remedies;
 import io.faultline.scenario.remedy.RemedyWording;
 
@@ -55,29 +59,43 @@ public record Advice(List<String> mechanism, Optional<Remedies> remedies) {
         return json.withUnlessEmpty("mechanism", mechanism).with("remedies", remedies);
     }
 
+    /// Writes the first screen of an explanation: what failed, why, what to change, and how to see
+    /// it again.
+    ///
     /// @param replay the command that reproduces the failure
-    void write(String replay, Html html) {
-        if (!mechanism.isEmpty()) {
-            html.appendRaw("<h2>Why</h2>\n<div class=\"card\">");
-            mechanism.forEach(it -> html.appendElement("p", it));
-            html.appendRaw("</div>\n");
+    void write(Banner banner, String replay, Html html) {
+        banner.write(mechanism, html);
+        if (remedies.isPresent()) {
+            var wording = new RemedyWording(remedies.get(), replay);
+            html.section("What stops it");
+            for (var proposal : remedies.get().proposals()) {
+                html.write("<div class=\"card\"><h3>%s</h3><p>", wording.change(proposal));
+                wording.meanings(proposal)
+                        .forEach(it -> html.write("%s ", Html.withFullStop(Html.capitalise(it))));
+                html.write(
+                        "%s Price: %s</p>",
+                        Html.withFullStop(Html.capitalise(wording.effect(proposal))),
+                        Html.withFullStop(wording.price(proposal)));
+                html.writeCommand("Try", wording.command(proposal));
+                html.appendRaw("</div>\n");
+            }
+            wording.remarks()
+                    .forEach(it ->
+                            html.write(
+                                    "<p class=\"note\">%s</p>",
+                                    Html.withFullStop(Html.capitalise(it))));
         }
-        if (remedies.isEmpty()) {
-            return;
-        }
-        var wording = new RemedyWording(remedies.get(), replay);
-        html.appendRaw("<h2>What stops it</h2>\n");
-        for (var proposal : remedies.get().proposals()) {
-            html.write("<div class=\"card\"><h3>%s</h3>", wording.change(proposal));
-            wording.meanings(proposal)
-                    .forEach(it -> html.appendElement("p", Html.withFullStop(Html.capitalise(it))));
-            html.write(
-                    "<p>%s Price: %s</p><div class=\"command\"><code>%s</code></div></div>\n",
-                    Html.withFullStop(Html.capitalise(wording.effect(proposal))),
-                    Html.withFullStop(wording.price(proposal)),
-                    wording.command(proposal));
-        }
-        wording.remarks()
-                .forEach(it -> html.appendElement("p", Html.withFullStop(Html.capitalise(it))));
+        html.writeCommand("Reproduce", replay);
+    }
+
+    /// @param check the name of the check that is explained
+    static Banner banner(String scenario, long seed, String check, Answer verdict, String finding) {
+        return new Banner(
+                Kind.name(verdict == Answer.INCONCLUSIVE ? verdict : Answer.VIOLATED),
+                '?',
+                "explanation",
+                "Why",
+                ExplainReport.firstLine(scenario, seed, check, verdict),
+                Html.withFullStop(Quantity.inMilliseconds(finding)));
     }
 }

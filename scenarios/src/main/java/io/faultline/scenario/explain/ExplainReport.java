@@ -135,7 +135,7 @@ public record ExplainReport(Explanation explanation, Advice advice, String repla
                 .orElse(List.of("                (no observation corresponds to this failure)"));
     }
 
-    private List<String> numbers(Consequences consequences) {
+    List<String> numbers(Consequences consequences) {
         boolean isOfPartitions = explanation.isOfPartitions();
         var said = new ArrayList<String>();
         if (isOfPartitions) {

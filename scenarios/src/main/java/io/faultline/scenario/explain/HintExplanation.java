@@ -2,7 +2,7 @@ package io.faultline.scenario.explain;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.report.Result;
-import io.faultline.report.page.CampaignHtml;
+import io.faultline.report.html.Page;
 import io.faultline.report.program.Evidence;
 import io.faultline.report.program.EvidenceText;
 import io.faultline.report.sequence.MessageSequence;
@@ -46,9 +46,9 @@ public record HintExplanation(Result result, Optional<Evidence.Lines> cycle, Str
     }
 
     public String toHtml() {
-        return CampaignHtml.renderPage(
-                "why: " + result.scenario(),
-                html ->
+        return new Page("why: " + result.scenario())
+                .aboutRun(result.fingerprint())
+                .render(html ->
                         html.write(
                                 "<h1>Hints</h1>\n<div class=\"card\"><pre>%s</pre></div>\n",
                                 toText(Integer.MAX_VALUE)));

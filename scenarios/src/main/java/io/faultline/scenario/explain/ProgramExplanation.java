@@ -1,8 +1,7 @@
 package io.faultline.scenario.explain;
 
-import io.faultline.model.Kind;
 import io.faultline.report.Result;
-import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.report.program.Evidence;
 import io.faultline.report.program.EvidenceHtml;
 import io.faultline.report.program.EvidenceText;
@@ -116,33 +115,22 @@ public record ProgramExplanation(
 
     /// @param replay the command that reproduces the run
     public String toHtml(String replay, Advice advice) {
-        return Html.renderPage(
-                "why: " + scenario + " – Faultline",
-                Html.readResource("report.css") + Html.readResource("program.css"),
-                List.of(),
-                Optional.empty(),
-                html -> {
-                    html.write(
-                            "<header class=\"banner %s\">\n"
-                                    + "<div class=\"mark\" aria-hidden=\"true\">?</div><div><p"
-                                    + " class=\"kicker\">Faultline · explanation</p>\n"
-                                    + "<h1><span class=\"word\">Why</span> %s %s</h1>\n"
-                                    + "<p>Seed %s</p></div></header>\n",
-                            Kind.name(verdict), scenario, outcome(), seed);
-                    advice.write(replay, html);
-                    EvidenceHtml.write(evidence, html);
-                    html.write(
-                            "<h2>Reproduce the run</h2>\n<div class=\"card\"><div"
-                                    + " class=\"command\"><code>%s</code></div></div>\n",
-                            replay);
+        var first = evidence.getFirst();
+        return new Page("why: " + scenario)
+                .aboutRun(fingerprint)
+                .styledBy("program.css")
+                .render(html -> {
+                    advice.write(
+                            Advice.banner(scenario, seed, first.check(), verdict, first.finding()),
+                            replay,
+                            html);
+                    // The evidence stands in for an unknown mechanism.
+                    html.foldedUnless(
+                            advice.mechanism().isEmpty(),
+                            () -> {
+                                html.section("Witness");
+                                EvidenceHtml.write(evidence, html);
+                            });
                 });
-    }
-
-    private String outcome() {
-        return switch (verdict) {
-            case VIOLATED -> "failed";
-            case INCONCLUSIVE -> "is inconclusive";
-            case HELD -> "broke a guarantee, as expected";
-        };
     }
 }

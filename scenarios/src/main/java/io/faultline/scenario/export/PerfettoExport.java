@@ -1,6 +1,7 @@
 package io.faultline.scenario.export;
 
 import io.faultline.model.recovery.Recovery;
+import io.faultline.report.program.SpanChart;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
 import io.faultline.scenario.definition.ScenarioException;
@@ -14,11 +15,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// Converts the event log of a run into a timeline for the Perfetto trace viewer. Tracks show the
 /// faults, the actual state of nodes and shards, each controller's view of them, recoveries and
 /// leadership. The log is streamed, so it may be of any length.
-final class PerfettoExport {
+public final class PerfettoExport {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final String FAULTS_GROUP = "faults";
@@ -44,9 +46,20 @@ final class PerfettoExport {
     ///
     /// @param results the run's directory, or its event log
     static void write(Path results, OutputStream out) throws IOException {
+        write(results, out, _ -> {});
+    }
+
+    /// Passes each state of each track, when it has ended.
+    public static void forEachSpan(Path results, Consumer<SpanChart.Span> reader)
+            throws IOException {
+        write(results, OutputStream.nullOutputStream(), reader);
+    }
+
+    private static void write(Path results, OutputStream out, Consumer<SpanChart.Span> ended)
+            throws IOException {
         var log = findLog(results);
         var result = log.file().resolveSibling("result.json");
-        try (var tracks = new TraceEventWriter(out)) {
+        try (var tracks = new TraceEventWriter(out, ended)) {
             var timeline = new PerfettoExport(tracks);
             if (Files.exists(result)) {
                 timeline.writePhases(result);

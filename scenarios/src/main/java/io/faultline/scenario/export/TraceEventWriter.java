@@ -3,6 +3,8 @@ package io.faultline.scenario.export;
 import io.faultline.report.json.Json;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.json.RecordJson;
+import io.faultline.report.program.SpanChart;
+import io.faultline.report.timeline.Interval;
 import io.faultline.scenario.campaign.Fields;
 
 import tools.jackson.core.JsonGenerator;
@@ -12,6 +14,7 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// A streaming writer for the JSON Trace Event Format, which Perfetto reads. Each group of tracks
 /// becomes a process, and each track a thread. A track is in one state at a time, so its slices
@@ -22,6 +25,7 @@ final class TraceEventWriter implements AutoCloseable {
     private static final int NANO_DIGITS = 3;
 
     private final JsonGenerator json;
+    private final Consumer<SpanChart.Span> ended;
     private final Map<String, Integer> processIdByGroup = new LinkedHashMap<>();
     private final Map<Track, Ids> idsByTrack = new LinkedHashMap<>();
     private final Map<Track, Slice> openSlices = new HashMap<>(); // looked up, never iterated
@@ -36,7 +40,9 @@ final class TraceEventWriter implements AutoCloseable {
     /// A slice that has begun.
     private record Slice(String name, long startNanos, Map<String, Object> details) {}
 
-    TraceEventWriter(OutputStream out) {
+    /// @param ended is told of each slice
+    TraceEventWriter(OutputStream out, Consumer<SpanChart.Span> ended) {
+        this.ended = ended;
         json = Json.compact(out);
         json.writeStartObject();
         json.writeStringProperty("displayTimeUnit", "ms");
@@ -63,6 +69,12 @@ final class TraceEventWriter implements AutoCloseable {
     void endSlice(Track track, long nanos) {
         var slice = openSlices.remove(track);
         if (slice != null) {
+            ended.accept(
+                    new SpanChart.Span(
+                            track.group(),
+                            track.name(),
+                            slice.name(),
+                            new Interval(slice.startNanos(), nanos)));
             var event = event("X", track, slice.name(), slice.startNanos());
             write(event.with("dur", toMicros(nanos - slice.startNanos())), slice.details());
         }

@@ -2,7 +2,7 @@ package io.faultline.scenario.index;
 
 import io.faultline.report.Conclusion.Status;
 import io.faultline.report.json.Json;
-import io.faultline.report.text.ShellWords;
+import io.faultline.report.text.Launcher;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonToken;
@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// One row of the [ResultsIndex]: a directory with the results of a run, search or other command.
@@ -68,30 +68,29 @@ record IndexEntry(Path directory, Kind kind, FileTime lastModified) {
     /// The summary that the index shows.
     ///
     /// @param verdictStyle `held`, `violated`, `inconclusive` or `neutral`
-    /// @param verdict the verdict
     /// @param scenario the name of the scenario
-    /// @param seeds the seeds, as text
-    /// @param details further details
-    /// @param overrides the `--set` overrides that all runs have in common
+    /// @param details what was varied, violated and chosen
+    /// @param overrides the values of `--set` that all runs have in common
     record Outcome(
             String verdictStyle,
             String verdict,
             String scenario,
             String seeds,
-            String details,
+            List<String> details,
             List<String> overrides) {
-
         Outcome(
                 String verdictStyle,
                 String verdict,
                 String scenario,
                 String seeds,
                 String details) {
-            this(verdictStyle, verdict, scenario, seeds, details, List.of());
-        }
-
-        private Outcome withOverrides(List<String> sets) {
-            return new Outcome(verdictStyle, verdict, scenario, seeds, details, sets);
+            this(
+                    verdictStyle,
+                    verdict,
+                    scenario,
+                    seeds,
+                    details.isEmpty() ? List.of() : List.of(details),
+                    List.of());
         }
     }
 
@@ -146,26 +145,47 @@ record IndexEntry(Path directory, Kind kind, FileTime lastModified) {
         var seed = fields.getOrDefault("seedText", "");
         var seeds = fields.getOrDefault("seeds", "");
         var outcome = readOutcome(fields, scenario, seed, seeds);
-        return switch (kind) {
-            case RUN, EXPLANATION ->
-                    outcome.withOverrides(parseOverrides(fields.getOrDefault("replay", "")));
-            case SEARCH ->
-                    outcome.withOverrides(
-                            parseOverrides(
-                                    fields.getOrDefault(
-                                            "groups.replay",
-                                            fields.getOrDefault("found.replay", ""))));
-            default -> outcome;
-        };
+        var details = new ArrayList<>(outcome.details);
+        for (var name : List.of("varied", "violated", "chosen")) {
+            if (fields.containsKey(name)) {
+                details.add(name + ": " + fields.get(name));
+            }
+        }
+        return new Outcome(
+                outcome.verdictStyle,
+                outcome.verdict,
+                scenario,
+                outcome.seeds,
+                details,
+                overrides(fields));
     }
 
-    /// The values of `--set` in the first replay command.
-    private static List<String> parseOverrides(String commands) {
-        var words = ShellWords.split(commands.split(", \\./")[0]);
-        return IntStream.range(1, words.size())
-                .filter(i -> words.get(i - 1).equals("--set"))
-                .mapToObj(words::get)
-                .toList();
+    private List<String> overrides(Map<String, String> fields) {
+        if (kind == Kind.SWEEP || kind == Kind.TUNE) {
+            return Stream.ofNullable(fields.get("set")).toList();
+        }
+        // A search of an earlier release has a command only for each of its failures.
+        var commands =
+                fields.getOrDefault(
+                        "replay",
+                        fields.getOrDefault(
+                                "groups.replay", fields.getOrDefault("found.replay", "")));
+        return Launcher.settingsIn(commands.split(", \\./")[0]);
+    }
+
+    /// The file of the page, whether or not it exists.
+    Path page() {
+        if (kind != Kind.UNFINISHED) {
+            return directory.resolve(kind.reportFile);
+        }
+        return directory.resolve(
+                Files.exists(directory.resolve("plan.ndjson"))
+                        ? Kind.SWEEP.reportFile
+                        : Kind.SEARCH.reportFile);
+    }
+
+    Path resultFile() {
+        return directory.resolve(kind.resultFile);
     }
 
     private Outcome readOutcome(
@@ -186,10 +206,20 @@ record IndexEntry(Path directory, Kind kind, FileTime lastModified) {
             }
             case SEARCH -> searchOutcome(fields, scenario, seeds);
             case TUNE, SWEEP -> {
-                var finished = kind == Kind.TUNE ? fields.getOrDefault("verdict", "") : "complete";
+                boolean isViolated = fields.containsKey("violated");
+                var finished =
+                        kind == Kind.TUNE
+                                ? fields.getOrDefault("verdict", "")
+                                : isViolated ? "violations" : "complete";
                 yield storedStatus(fields)
                         .map(it -> new Outcome(styleOf(it), it.word(), scenario, seeds, ""))
-                        .orElseGet(() -> new Outcome("neutral", finished, scenario, seeds, ""));
+                        .orElseGet(() ->
+                                new Outcome(
+                                        isViolated ? "violated" : "neutral",
+                                        finished,
+                                        scenario,
+                                        seeds,
+                                        ""));
             }
             default ->
                     new Outcome(

@@ -2,15 +2,13 @@ package io.faultline.scenario.index;
 
 import io.faultline.report.WholeFile;
 import io.faultline.report.html.Html;
-import io.faultline.report.page.CampaignHtml;
+import io.faultline.report.html.Page;
 import io.faultline.report.page.CampaignHtml.Banner;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.OwnFile;
 import io.faultline.scenario.search.FirstFailureReports;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -19,12 +17,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /// Writes `out/index.html`, which lists all runs, searches and sweeps whose results are below a
@@ -41,20 +37,10 @@ public record ResultsIndex(Path directory) {
     /// The default results directory.
     public static final Path DEFAULT_DIRECTORY = Path.of("out");
 
-    private static final int MAX_DEPTH = 3;
-    private static final int MAX_ROWS = 200;
+    private static final int MAX_DEPTH = 4;
+    static final int MAX_ROWS = 200;
     private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-    /// Regenerates the index of the default directory, if the results were written there.
-    ///
-    /// @param results where results were written
-    public static void regenerate(Path results) throws IOException {
-        var usual = DEFAULT_DIRECTORY.toAbsolutePath().normalize();
-        if (results.toAbsolutePath().normalize().startsWith(usual)) {
-            new ResultsIndex(DEFAULT_DIRECTORY).write();
-        }
-    }
 
     /// Writes the page.
     ///
@@ -91,7 +77,7 @@ public record ResultsIndex(Path directory) {
         return Optional.empty();
     }
 
-    private List<IndexEntry> newestFirst() {
+    List<IndexEntry> newestFirst() {
         var all = new ArrayList<IndexEntry>();
         collectEntries(directory, 0, all);
         all.sort(
@@ -107,7 +93,7 @@ public record ResultsIndex(Path directory) {
         for (var entry : all.subList(0, Math.min(MAX_ROWS, all.size()))) {
             rows.add(new Row(entry, entry.readOutcome()));
         }
-        return CampaignHtml.renderPage("results", html -> writeBody(rows, all.size(), html));
+        return new Page("results").render(html -> writeBody(rows, all.size(), html));
     }
 
     private record Row(IndexEntry entry, IndexEntry.Outcome outcome) {}
@@ -145,14 +131,14 @@ public record ResultsIndex(Path directory) {
                         all == 0
                                 ? "No results yet."
                                 : Quantity.count(all, "result") + ", newest first.")
-                .write(new LinkedHashMap<>(), html);
+                .write(List.of(), html);
         if (rows.isEmpty()) {
             return;
         }
         html.appendRaw("<div class=\"card\">");
         var table =
                 html.startTable("results", rows)
-                        .textColumns("Verdict", "Kind", "Scenario", "Seeds", "");
+                        .textColumns("Verdict", "Kind", "Scenario", "Seeds", "Result");
         table.textColumns("Directory")
                 .numberColumns("Finished (UTC)")
                 .writeRows(row -> writeRow(row, html));
@@ -170,28 +156,17 @@ public record ResultsIndex(Path directory) {
         html.write("<td class=\"verdict\"><span class=\"badge %s\">", outcome.verdictStyle());
         html.write("%s</span></td>", outcome.verdict());
         html.appendElement("td", entry.kind().name().toLowerCase(Locale.ROOT));
-        html.write("<td><a href=\"%s\">", relativeUrl(entry.linkTarget()));
+        html.write("<td><a href=\"%s\">", Links.url(directory, entry.linkTarget()));
         html.appendText(
                 outcome.scenario().isEmpty()
                         ? directory.relativize(entry.directory()).toString()
                         : outcome.scenario());
         html.appendRaw("</a>");
         outcome.overrides().forEach(set -> html.write("<br><code>--set %s</code>", set));
-        html.write("</td><td>%s</td><td>%s</td>", outcome.seeds(), outcome.details());
+        html.write("</td><td>%s</td><td>", outcome.seeds());
+        outcome.details().forEach(it -> html.appendElement("div", it));
+        html.appendRaw("</td>");
         html.appendElement("td", directory.relativize(entry.directory()).toString());
         html.numberCell("Finished (UTC)", TIME_FORMAT.format(entry.lastModified().toInstant()));
-    }
-
-    /// The relative URL from the index to a file.
-    private String relativeUrl(Path file) {
-        var way =
-                StreamSupport.stream(directory.relativize(file).spliterator(), false)
-                        .map(Path::toString)
-                        .collect(Collectors.joining("/"));
-        try {
-            return "." + new URI(null, null, "/" + way, null).getRawPath();
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("cannot convert the path to a URI: " + way, e);
-        }
     }
 }

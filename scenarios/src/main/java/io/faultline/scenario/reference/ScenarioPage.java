@@ -1,12 +1,13 @@
 package io.faultline.scenario.reference;
 
 import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.report.page.CampaignHtml;
 import io.faultline.report.page.CampaignHtml.Banner;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.SimulationRunner;
 
-import java.util.LinkedHashMap;
+import java.util.List;
 
 /// Renders an HTML overview of a scenario before it runs: the initial placement of nodes, shards
 /// and buckets, the scenario file, and the command that runs it.
@@ -16,7 +17,7 @@ import java.util.LinkedHashMap;
 public record ScenarioPage(Scenario scenario, String scenarioText, String runCommand) {
 
     public String renderHtml() {
-        return CampaignHtml.renderPage("scenario: " + scenario.name(), this::writeBody);
+        return new Page("scenario: " + scenario.name()).render(this::writeBody);
     }
 
     private void writeBody(Html html) {
@@ -27,19 +28,19 @@ public record ScenarioPage(Scenario scenario, String scenarioText, String runCom
                         "Scenario",
                         scenario.name(),
                         scenario.about().orElse("No description."))
-                .write(new LinkedHashMap<>(), html);
-        CampaignHtml.writeSectionHeading("Initial placement", html);
+                .write(List.of(), html);
+        html.section("Initial placement");
         SimulationRunner.of(scenario)
                 .initialPlacement(scenario.drawn())
                 .ifPresentOrElse(
                         map -> CampaignHtml.writeClusterDiagram(map, html), () -> writeNodes(html));
-        CampaignHtml.writeSectionHeading("Scenario file", html);
+        html.section("Scenario file");
         html.appendRaw("<div class=\"card\">");
-        CampaignHtml.writeCopyableText("the scenario", scenarioText, html);
+        html.writeCopyableText("the scenario", scenarioText);
         html.appendRaw("</div>\n");
-        CampaignHtml.writeSectionHeading("Next steps", html);
+        html.section("Next steps");
         html.appendRaw("<div class=\"card\">");
-        CampaignHtml.writeCommand("Run", runCommand, html);
+        html.writeCommand("Run", runCommand);
         html.appendRaw("</div>\n");
     }
 

@@ -282,7 +282,7 @@ final class AdjustableSettings {
                         true,
                         Optional.empty(),
                         List.of(value),
-                        new Meaning("these messages get a connection of their own", Void.class)));
+                        new Meaning("these messages get a separate connection", Void.class)));
     }
 
     /// Neither a probe nor users who wait for each other are a safeguard.

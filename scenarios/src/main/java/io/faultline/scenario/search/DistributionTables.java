@@ -60,8 +60,7 @@ record DistributionTables(SearchSummary summary) {
         if (drawn.size() + others.size() + numbers.size() == 0) {
             return;
         }
-        CampaignHtml.writeSectionHeading(
-                "Distributions over " + Quantity.count(summary.runCount(), "run"), html);
+        html.section("Distributions over " + Quantity.count(summary.runCount(), "run"));
         if (drawn.size() + others.size() > 0) {
             html.appendRaw("<div class=\"card\">");
             renderDurations(drawn, others, html);

@@ -10,6 +10,8 @@ import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.RunRecord;
 
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The first line of a search's summary: the overall result, and the most severe thing that went
@@ -27,7 +29,16 @@ record SearchHeadline(SearchReport report) {
                         .map(Printable::sanitize)
                         .map(Quantity::inMilliseconds)
                         .map(it -> ": " + Excerpts.truncateAtWord(it, MAX_REASON_LENGTH));
-        return status() + "  " + subject() + reason.orElse("");
+        var others =
+                violatedChecks().stream()
+                        .skip(1)
+                        .map(it -> "'" + Printable.sanitize(it) + "'")
+                        .toList();
+        return status()
+                + "  "
+                + subject()
+                + reason.orElse("")
+                + (others.isEmpty() ? "" : "; also violated: " + String.join(", ", others));
     }
 
     String status() {
@@ -121,6 +132,20 @@ record SearchHeadline(SearchReport report) {
                                         Quantity.count(summary.vacuous()),
                                         Quantity.count(summary.runCount(), "run"),
                                         check));
+    }
+
+    /// The names of the checks that some run violated, the most severe first.
+    List<String> violatedChecks() {
+        return report.failureGroups().stream()
+                .map(Map.Entry::getValue)
+                .filter(it ->
+                        it.exitCode() != Verdict.INCONCLUSIVE
+                                && it.exitCode() != RunRecord.NOT_REPEATABLE
+                                && it.exitCode() != RunRecord.BROKEN_DOWN
+                                && !it.findings().isEmpty())
+                .map(it -> it.findings().firstEntry().getKey())
+                .distinct()
+                .toList();
     }
 
     private Optional<String> mostSevereGroup() {

@@ -5,10 +5,12 @@ import io.faultline.model.effect.Difference;
 import io.faultline.report.Conclusion;
 import io.faultline.report.chart.CoverageCurve;
 import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.report.metric.ProgramMetrics;
 import io.faultline.report.page.AttemptHistogram;
 import io.faultline.report.page.CampaignHtml;
 import io.faultline.report.page.CampaignHtml.Banner;
+import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.campaign.BaselineFailure;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.StreamSupport;
 
 /// Renders `summary.html`, the HTML report of a seed search. Shows whether any run failed, the
 /// distinct failures, the metric distributions, the untested fault combinations, and whether more
@@ -42,15 +45,16 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
 
     public static final String NAME = "summary.html";
 
+    private static final int OPEN_GROUPS = 5;
     private static final int MAX_GROUPS = 50;
+    private static final int MAX_SEED_COMMANDS = 100;
     private static final int MAX_DISCOVERIES = 200;
 
     public String html() {
         var headline = new SearchHeadline(report);
-        return CampaignHtml.renderPage(
-                capitalise(headline.status()) + ": " + headline.subject(),
-                progress,
-                this::writeBody);
+        return new Page(capitalise(headline.status()) + ": " + headline.subject())
+                .reloading(progress.isPresent())
+                .render(this::writeBody);
     }
 
     private void writeBody(Html html) {
@@ -59,46 +63,46 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         Banner.inProgress("search", report.plan().scenario().name(), words)
                                 .write(runCountsByOutcome(), html),
                 () -> writeBanner(html));
-        if (progress.isEmpty()) {
-            writeFacts(html);
-        }
         report.baseline().ifPresent(it -> writeBaseline(it, html));
         writeGroups(html);
         writeHints(html);
-        report.guided().ifPresent(it -> it.calls().write(progress.isEmpty(), html));
-        report.summary()
-                .metrics()
-                .impact()
-                .toTable(report.summary().runCount())
-                .ifPresent(table -> table.write(html));
-        writeAssertions(html);
-        writeUnexercised(html);
-        writeComposeNotes(html);
-        writeOtherFindings(html);
-        var tables = new DistributionTables(report.summary());
-        tables.write(html);
+
+        // Without a failure, the question is what was tested.
+        html.foldedUnless(
+                !report.hasFailures(),
+                () -> {
+                    report.guided().ifPresent(it -> it.calls().write(progress.isEmpty(), html));
+                    writeUnexercised(html);
+                    writeAssertions(html);
+                    writeOtherFindings(html);
+                    if (report.guided().isEmpty()) {
+                        writeCoverage(html);
+                    }
+                });
+        html.folded(() -> {
+            report.summary()
+                    .metrics()
+                    .impact()
+                    .toTable(report.summary().runCount())
+                    .ifPresent(table -> table.write(html));
+            writeComposeNotes(html);
+            var tables = new DistributionTables(report.summary());
+            tables.write(html);
+            AttemptHistogram.writeAll(
+                    report.summary().metrics().totals(),
+                    report.plan()
+                            .scenario()
+                            .clients()
+                            .map(ClientSection::attemptTimeouts)
+                            .orElse(Map.of()),
+                    tables.describeScope(ProgramMetrics.ATTEMPT_LATENCY.key()),
+                    html);
+            report.guided().ifPresentOrElse(it -> writeFeatures(it, html), () -> writeGrowth(html));
+            if (progress.isEmpty()) {
+                writeFacts(html);
+            }
+        });
         writePartialMetrics(html);
-        AttemptHistogram.writeAll(
-                report.summary().metrics().totals(),
-                report.plan()
-                        .scenario()
-                        .clients()
-                        .map(ClientSection::attemptTimeouts)
-                        .orElse(Map.of()),
-                tables.describeScope(ProgramMetrics.ATTEMPT_LATENCY.key()),
-                html);
-        report.guided()
-                .ifPresentOrElse(
-                        it -> writeFeatures(it, html),
-                        () -> {
-                            writeCoverage(html);
-                            writeGrowth(html);
-                        });
-        if (progress.isEmpty()) {
-            html.appendRaw(
-                    "<p class=\"note\">In this directory, <code>summary.json</code> contains ");
-            html.appendRaw("all results and <code>runs.ndjson</code> one record per run.</p>\n");
-        }
     }
 
     private void writePartialMetrics(Html html) {
@@ -146,7 +150,15 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                                                                 : it.describeWithRest())
                                                         + ".")
                                         .orElse(""))
-                .write(runCountsByOutcome(), html);
+                .write(
+                        runCountsByOutcome(),
+                        report.hasFailures() && !headline.violatedChecks().isEmpty()
+                                ? List.of(
+                                        "Violated: "
+                                                + String.join(", ", headline.violatedChecks())
+                                                + ".")
+                                : List.of(),
+                        html);
     }
 
     /// A sentence that interprets the counts, and warns if the search proves nothing.
@@ -198,6 +210,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
 
     private void writeFacts(Html html) {
         var summary = report.summary();
+        html.section("About this search");
         var facts = new LinkedHashMap<String, String>();
         facts.put("Seeds", report.describeSeeds());
         facts.put("Failure rate", capitalise(report.describeFailureProbability()));
@@ -219,26 +232,33 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
 
     private void writeGroups(Html html) {
         var groups = report.failureGroups();
-        CampaignHtml.writeSectionHeading("Failures", html);
         if (groups.isEmpty()) {
-            html.appendRaw("<div class=\"card\">");
-            html.appendElement(
-                    "p", report.summary().runCount() == 0 ? "Nothing was run." : "None.");
-            html.appendRaw("</div>\n");
+            return;
         }
-        groups.stream().limit(MAX_GROUPS).forEach(group -> writeGroup(group, html));
-        if (groups.size() > MAX_GROUPS) {
-            html.appendElement(
-                    "p",
-                    "… and "
-                            + Quantity.count(groups.size() - MAX_GROUPS)
-                            + " more; see summary.json.");
+        html.section("Failures");
+        groups.stream().limit(OPEN_GROUPS).forEach(group -> writeGroup(group, html));
+        if (groups.size() > OPEN_GROUPS) {
+            html.write(
+                    "<details><summary>%s</summary>",
+                    Quantity.count(groups.size() - OPEN_GROUPS, "more group"));
+            groups.stream()
+                    .limit(MAX_GROUPS)
+                    .skip(OPEN_GROUPS)
+                    .forEach(group -> writeGroup(group, html));
+            if (groups.size() > MAX_GROUPS) {
+                html.appendElement(
+                        "p",
+                        "… and "
+                                + Quantity.count(groups.size() - MAX_GROUPS)
+                                + " more; see summary.json.");
+            }
+            html.appendRaw("</details>\n");
         }
     }
 
     private void writeHints(Html html) {
         if (!report.hints().isEmpty()) {
-            CampaignHtml.writeSectionHeading("Hints", html);
+            html.section("Hints");
         }
         for (var seen : report.hints()) {
             html.write(
@@ -250,27 +270,27 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                     seen.seed(),
                     Quantity.inMilliseconds(seen.first().sentence()),
                     seen.first().check());
-            CampaignHtml.writeCommand("Reproduce", report.replayCommand(seen.seed()), html);
+            html.writeCommand("Reproduce", report.replayCommand(seen.seed()));
             html.appendRaw("</div>\n");
         }
     }
 
     private void writeUnexercised(Html html) {
         if (!report.unreachedHandlers().isEmpty()) {
-            CampaignHtml.writeSectionHeading("Handlers that never ran", html);
+            html.section("Handlers that never ran");
             html.write(
                     "<div class=\"card\"><p>No seed reached %s, so the verdict says nothing about"
                             + " that code.</p></div>\n",
                     String.join(", ", report.unreachedHandlers()));
         }
         if (!report.undrawnFaults().isEmpty()) {
-            CampaignHtml.writeSectionHeading("Faults that no seed can draw", html);
+            html.section("Faults that no seed can draw");
             html.appendRaw("<div class=\"card\">");
             report.undrawnFaults().forEach(it -> html.write("<p>%s</p>", it));
             html.appendRaw("</div>\n");
         }
         if (!report.unexercisedFaultKinds().isEmpty()) {
-            CampaignHtml.writeSectionHeading("Faults that no seed exercised", html);
+            html.section("Faults that no seed exercised");
             html.write(
                     "<div class=\"card\"><p>%s. These took effect in no run; search more seeds, or"
                             + " name them in <code>swarm.kinds</code>.</p></div>\n",
@@ -281,7 +301,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     private void writeComposeNotes(Html html) {
         var notes = report.composeNotes();
         if (!notes.isEmpty()) {
-            CampaignHtml.writeSectionHeading("Differences from Docker Compose", html);
+            html.section("Differences from Docker Compose");
             html.write("<div class=\"card\">");
             notes.forEach(it -> html.write("<p>%s</p>", it));
             html.write("</div>\n");
@@ -293,7 +313,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         if (runs.isEmpty()) {
             return;
         }
-        CampaignHtml.writeSectionHeading("Assertions", html);
+        html.section("Assertions");
         html.appendRaw(
                 "<div class=\"card\"><p>At least one run must satisfy each assertion, or the search"
                         + " is");
@@ -319,7 +339,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         if (report.summary().found().isEmpty()) {
             return;
         }
-        CampaignHtml.writeSectionHeading("Other findings", html);
+        html.section("Other findings");
         html.appendRaw("<div class=\"card\">");
         var table =
                 html.startTable("", report.unexpectedFindings())
@@ -348,12 +368,14 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         + " them.</p></div>\n");
     }
 
-    private static void writeBaseline(BaselineFailure baseline, Html html) {
+    private void writeBaseline(BaselineFailure baseline, Html html) {
         html.appendRaw("<div class=\"card\"><h3>Fails without faults</h3>\n<p>");
         html.appendText(Quantity.inMilliseconds(baseline.finding()));
-        html.appendRaw("</p>\n<p>To reproduce it, run ");
-        html.appendElement("code", BaselineFailure.SCENARIO_FILE);
-        html.appendRaw(" in this directory.</p></div>\n");
+        html.appendRaw("</p>\n");
+        html.writeCommand(
+                "Reproduce",
+                Launcher.runBesidePage(BaselineFailure.SCENARIO_FILE, report.plan().replay()));
+        html.appendRaw("</div>\n");
     }
 
     private void writeGroup(Map.Entry<String, SearchSummary.Group> entry, Html html) {
@@ -383,11 +405,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         html.write(
                                 "<p>Their common log line is %s:</p>\n<pre>%s</pre>\n",
                                 line.describeRarity(), line.text()));
-        if (group.count() > 1) {
-            html.appendRaw("<p>Seeds: ");
-            html.appendText(report.formatSeeds(entry.getKey()).replace(",", ", "));
-            html.appendRaw("</p>\n");
-        }
+
         if (findings.size() > 1) {
             html.appendRaw("<details><summary>");
             html.appendText(Quantity.count(findings.size() - 1, "more finding") + " in that run");
@@ -403,18 +421,14 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         var page = FirstFailureReports.reportPath(group.seed());
         if (folder.filter(it -> Files.exists(it.resolve(page))).isPresent()) {
             html.appendRaw(
-                    "<p><a href=\"" + page + "\">Timeline of seed " + group.seed() + "</a></p>\n");
+                    "<p><a href=\"" + page + "\">Report of seed " + group.seed() + "</a></p>\n");
         }
-        var run = report.replayCommand(group.seed());
-        boolean hasFile = report.guided().isPresent() && progress.isEmpty();
-        if (hasFile) {
-            var file = GuidedScenarios.file(group.seed());
-            html.appendRaw(
-                    "<p>To reproduce or shrink it, pass <a href=\"" + file + "\">" + file + "</a>");
-            html.appendRaw(
-                    " to <code>faultline run</code> or <code>faultline shrink</code>.</p>\n");
-        } else {
-            CampaignHtml.writeCommand("Reproduce", run, html);
+        var run = command(group.seed());
+        html.writeCommand("Reproduce", run);
+        if (!isOpen) {
+            Launcher.withCommand("explain", run)
+                    .ifPresent(it ->
+                            html.writeCommand("Explain", it + Shrink.argumentsFor(group.check())));
         }
         var shrunk = report.shrunk().get(entry.getKey());
         if (shrunk != null) {
@@ -423,26 +437,43 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             html.appendRaw(": <a href=\"");
             html.appendRaw(SearchReport.shrunkDirectory(group) + "/" + ShrinkPage.NAME);
             html.appendRaw("\">see what was removed</a>.</p>\n");
-            CampaignHtml.writeCopyableText("Smallest scenario", shrunk.yaml(), html);
-        } else if (!hasFile && report.firstFailingSeeds().containsKey(entry.getKey())) {
-            CampaignHtml.writeCommand(
-                    "Shrink",
-                    replaceCommand(run, "shrink") + Shrink.argumentsFor(group.check()),
-                    html);
+        } else if (report.firstFailingSeeds().containsKey(entry.getKey())) {
+            Launcher.withCommand("shrink", run)
+                    .ifPresent(it ->
+                            html.writeCommand("Shrink", it + Shrink.argumentsFor(group.check())));
+        }
+        if (group.count() > 1) {
+            writeSeeds(entry.getKey(), html);
         }
         html.appendRaw("</div>\n");
     }
 
-    /// Rewrites a `run` command line to use another command.
-    private static String replaceCommand(String run, String command) {
-        return run.replaceFirst("^(\\S+) run ", "$1 " + command + " ");
+    private void writeSeeds(String group, Html html) {
+        var seeds = report.failingSeeds().get(group);
+        html.write(
+                "<details><summary>Seeds: %s</summary>",
+                report.formatSeeds(group).replace(",", ", "));
+        StreamSupport.stream(seeds.spliterator(), false)
+                .limit(MAX_SEED_COMMANDS)
+                .forEach(it -> html.writeCommand("Seed " + it, command(it)));
+        if (seeds.count() > MAX_SEED_COMMANDS) {
+            html.appendElement("p", "The commands of the other seeds differ only in that number.");
+        }
+        html.appendRaw("</details>\n");
+    }
+
+    /// A guided search has saved the scenario of each failure by its end.
+    private String command(long seed) {
+        return report.guided().isPresent() && progress.isEmpty()
+                ? Launcher.runBesidePage(GuidedScenarios.file(seed), report.plan().replay())
+                : report.replayCommand(seed);
     }
 
     private void writeFeatures(GuidedResults guided, Html html) {
         long runs = report.summary().runCount();
         var features = new TreeMap<Long, Long>();
         guided.growth().forEach(step -> features.put(step.runs(), step.features()));
-        CampaignHtml.writeSectionHeading("Coverage by number of runs", html);
+        html.section("Coverage by number of runs");
         html.appendRaw("<figure class=\"card\"><figcaption>");
         html.appendElement("p", capitalise(guided.describeCoverage(runs)) + ".");
         html.appendRaw("</figcaption><div class=\"scroll\" tabindex=\"0\">");
@@ -463,7 +494,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             writeEffectiveFaults(html);
             return;
         }
-        CampaignHtml.writeSectionHeading("Fault coverage by recovery phase", html);
+        html.section("Fault coverage by recovery phase");
         html.appendRaw("<div class=\"card\">");
         if (kinds.isEmpty()) {
             html.appendRaw("<p>No faults were planned, so none overlapped a recovery.</p></div>\n");
@@ -494,7 +525,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         if (runs.isEmpty()) {
             return;
         }
-        CampaignHtml.writeSectionHeading("Faults that took effect", html);
+        html.section("Faults that took effect");
         html.appendRaw("<div class=\"card\">");
         html.matrix(runs.keySet())
                 .cornerCell()
@@ -510,7 +541,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     }
 
     private void writeGrowth(Html html) {
-        CampaignHtml.writeSectionHeading("New findings by seed", html);
+        html.section("New findings by seed");
         html.appendRaw("<div class=\"card\">");
         html.appendElement("p", describeValueOfMoreSeeds());
         var news = report.news();

@@ -351,6 +351,8 @@ public record SearchReport(
                 .with("exitCode", exitCode())
                 .with("buildChange", outsideEvents.buildChange())
                 .with("runs", runs)
+                .with("replay", plan.replay())
+                .withUnlessEmpty("violated", new SearchHeadline(this).violatedChecks())
                 .with("impact", summary.metrics().impact().toJson())
                 .with(
                         "groups",

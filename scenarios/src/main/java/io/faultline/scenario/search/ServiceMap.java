@@ -53,7 +53,7 @@ record ServiceMap(SortedMap<String, SortedSet<String>> callees) {
         int pitch = width + GAP;
         int top = GAP + ARC_STEP * names.size();
         html.write(
-                "<div class=\"scroll\" tabindex=\"0\"><svg class=\"services\" role=\"img\""
+                "<div class=\"scroll\" tabindex=\"0\"><svg class=\"map\" role=\"img\""
                         + " aria-label=\"%s\" width=\"%s\" height=\"%s\">",
                 describe(), pitch * names.size(), top + BOX_HEIGHT + 2);
         for (int i = 0; i < names.size(); i++) {

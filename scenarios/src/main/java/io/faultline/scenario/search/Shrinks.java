@@ -74,7 +74,10 @@ public record Shrinks(LocalEngine engine, Duration budget) {
     public static void write(SearchReport report, Path folder) throws IOException {
         for (Map.Entry<String, ShrinkReport> shrunk : report.shrunk().entrySet()) {
             var group = report.summary().groups().get(shrunk.getKey());
-            shrunk.getValue().write(folder.resolve(SearchReport.shrunkDirectory(group)));
+            shrunk.getValue()
+                    .write(
+                            folder.resolve(SearchReport.shrunkDirectory(group)),
+                            report.plan().replay());
         }
     }
 }

@@ -2,7 +2,6 @@ package io.faultline.scenario.search;
 
 import io.faultline.model.Kind;
 import io.faultline.report.html.Html;
-import io.faultline.report.page.CampaignHtml;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.guidance.CallCoverage.Cell;
@@ -196,7 +195,7 @@ public record TrialTable(List<Row> rows, Optional<EffectCoverage> effects) {
         if (calls().isEmpty() && restarts().isEmpty()) {
             return;
         }
-        CampaignHtml.writeSectionHeading("Services and calls", html);
+        html.section("Services and calls");
         html.appendRaw("<div class=\"card\">");
         services().write(html);
         if (!restarts().isEmpty()) {

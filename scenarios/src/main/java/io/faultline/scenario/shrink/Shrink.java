@@ -109,6 +109,7 @@ public final class Shrink {
     /// What came of it.
     ///
     /// @param original the scenario that was shrunk
+    /// @param originalFingerprint that of its run
     /// @param signature what goes wrong in the smallest scenario
     /// @param yaml the smallest scenario that was found, as a file
     /// @param scenario the same as data
@@ -118,6 +119,7 @@ public final class Shrink {
     /// @param script the steps of a directed test with the same violation, if some were found
     public record Shrunk(
             Scenario original,
+            String originalFingerprint,
             Signature signature,
             String yaml,
             Scenario scenario,
@@ -194,6 +196,7 @@ public final class Shrink {
         return Optional.of(
                 new Shrunk(
                         scenario,
+                        run.result().fingerprint(),
                         reduced.signature(),
                         reduced.smallestDraft().yaml(),
                         reduced.smallestScenario(),

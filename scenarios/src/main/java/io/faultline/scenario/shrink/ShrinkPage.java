@@ -2,7 +2,7 @@ package io.faultline.scenario.shrink;
 
 import io.faultline.model.Kind;
 import io.faultline.report.html.Html;
-import io.faultline.report.page.CampaignHtml;
+import io.faultline.report.html.Page;
 import io.faultline.report.page.CampaignHtml.Banner;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Scenario;
@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 /// after, the minimal scenario, and the faults and settings that were removed.
 ///
 /// @param report the result of shrinking
-public record ShrinkPage(ShrinkReport report) {
+/// @param command runs the smallest scenario
+public record ShrinkPage(ShrinkReport report, String command) {
 
     public static final String NAME = "shrunk.html";
 
@@ -36,9 +37,16 @@ public record ShrinkPage(ShrinkReport report) {
     String html() {
         var shrunk = report.shrunk();
         var name = shrunk.original().name() + ", seed " + shrunk.original().seed();
-        return CampaignHtml.renderPage(
-                "shrunk: " + name,
-                html -> {
+        return new Page("shrunk: " + name)
+                .aboutRun(shrunk.originalFingerprint())
+                .render(html -> {
+                    var effort =
+                            "Found in "
+                                    + Quantity.count(shrunk.runs(), "run")
+                                    + (shrunk.complete()
+                                            ? "; nothing more can be removed."
+                                            : "; the time budget ran out, so the scenario may not"
+                                                    + " be minimal.");
                     new Banner(
                                     "violated",
                                     '✗',
@@ -46,45 +54,23 @@ public record ShrinkPage(ShrinkReport report) {
                                     "Shrunk",
                                     name,
                                     Signature.inWords(shrunk.signature().text()))
-                            .write(new LinkedHashMap<>(), html);
-                    CampaignHtml.writeSectionHeading("Size", html);
+                            .write(List.of(effort), html);
+                    html.writeCommand("Reproduce", command);
                     writeTable("", report.rows(), html);
-                    html.write(
-                            "<p class=\"note\">%s</p>",
-                            "Found in "
-                                    + Quantity.count(shrunk.runs(), "run")
-                                    + (shrunk.complete()
-                                            ? "; nothing more can be removed."
-                                            : "; the time budget ran out, so the scenario may not"
-                                                    + " be minimal."));
-                    html.appendRaw("\n");
-                    if (shrunk.scenario().system().shrinkRules().showsMessages()) {
-                        html.appendRaw(
-                                "<p><a href=\"report.html#sequence\">Sequence diagram of the shrunk"
-                                        + " run</a></p>\n");
-                    }
-                    writeMinimalScenario(html);
-                    writeRemovedParts(html);
+                    html.section("Smallest scenario");
+                    html.writeCopyableText("Smallest scenario", report.yaml());
+                    html.folded(() -> {
+                        html.section("JUnit test");
+                        html.writeCopyableText("Test", report.test());
+                        writeRemovedParts(html);
+                    });
                 });
-    }
-
-    private void writeMinimalScenario(Html html) {
-        CampaignHtml.writeSectionHeading("Smallest scenario", html);
-        html.appendRaw("<div class=\"card\">");
-        CampaignHtml.writeCopyableText("Smallest scenario", report.yaml(), html);
-        html.appendRaw(
-                "<p>The scenario is saved as <code>shrunk.yaml</code> next to this report. ");
-        html.appendRaw("Run it from that directory:</p>\n");
-        CampaignHtml.writeCommand("Run", "faultline run shrunk.yaml", html);
-        html.appendRaw("<details><summary>As a JUnit test</summary>");
-        CampaignHtml.writeCopyableText("Test", report.test(), html);
-        html.appendRaw("</details></div>\n");
     }
 
     private void writeRemovedParts(Html html) {
         var before = report.shrunk().original();
         var after = report.shrunk().scenario();
-        CampaignHtml.writeSectionHeading("Removed", html);
+        html.section("Removed");
         var struck =
                 differenceRows(
                         countsByKind(
@@ -109,7 +95,7 @@ public record ShrinkPage(ShrinkReport report) {
         html.appendRaw(
                 "<div class=\"card\"><details><summary>Original scenario, with every default ");
         html.appendRaw("spelled out</summary>");
-        CampaignHtml.writeCopyableText("Original scenario", ScenarioWriter.write(before), html);
+        html.writeCopyableText("Original scenario", ScenarioWriter.write(before));
         html.appendRaw("</details></div>\n");
     }
 

@@ -4,6 +4,7 @@ import io.faultline.model.RecordCopier;
 import io.faultline.report.WholeFile;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.page.HtmlReport;
+import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Draft;
@@ -56,13 +57,14 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
 
     /// Writes the scenario file, the test, and the comparison as a text and as a page.
     ///
+    /// @param replay the command that repeats the original run
     /// @return the scenario file
-    public Path write(Path folder) throws IOException {
+    public Path write(Path folder, String replay) throws IOException {
+        var command = Launcher.runBesidePage(SCENARIO_FILE, replay);
         if (shrunk.scenario().system().shrinkRules().showsMessages()) {
             new HtmlReport()
                     .write(
-                            RecordCopier.in(
-                                    shrunk.run().result(), "replay", "faultline run shrunk.yaml"),
+                            RecordCopier.in(shrunk.run().result(), "replay", command),
                             Files.createDirectories(folder));
         }
         Files.createDirectories(folder);
@@ -70,7 +72,7 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
         WholeFile.write(file, yaml(folder));
         WholeFile.write(folder.resolve(testName() + ".java"), test());
         WholeFile.write(folder.resolve("shrunk.txt"), text());
-        WholeFile.write(folder.resolve(ShrinkPage.NAME), new ShrinkPage(this).html());
+        WholeFile.write(folder.resolve(ShrinkPage.NAME), new ShrinkPage(this, command).html());
         return file;
     }
 

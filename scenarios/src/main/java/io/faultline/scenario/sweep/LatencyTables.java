@@ -3,7 +3,6 @@ package io.faultline.scenario.sweep;
 import io.faultline.report.html.Html;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
-import io.faultline.report.page.CampaignHtml;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.sweep.SweepCells.Found;
 
@@ -39,7 +38,7 @@ record LatencyTables(List<Found> cells, List<String> metrics) {
         if (latencies.isEmpty()) {
             return;
         }
-        CampaignHtml.writeSectionHeading("Latencies pooled across runs", html);
+        html.section("Latencies pooled across runs");
         html.appendRaw("<div class=\"tables\">\n");
         latencies.forEach(metric -> writeTable(metric, html));
         html.appendRaw("</div>\n");

@@ -193,20 +193,21 @@ record MetricDifference(
                 unit == ValueUnit.SHARE ? Math.min(1, interval.high()) : interval.high());
     }
 
-    /// A cell's mean and the longer side of its confidence interval: `3.402s ± 12.1ms`.
+    /// A cell's mean and its confidence interval: `850ms (252.5ms to 1.272s)`.
     String formatCellMean(int cell) {
-        return statisticByCell
-                .get(cell)
-                .map(number -> unit.format(number.mean()) + formatMarginOfError(number))
-                .orElse("–");
+        return statisticByCell.get(cell).map(this::formatMean).orElse("–");
     }
 
-    private String formatMarginOfError(Number number) {
-        return number.interval()
-                .map(_ -> confidenceInterval(number))
-                .map(it -> Math.max(it.high() - number.mean(), number.mean() - it.low()))
-                .filter(reach -> reach > 0)
-                .map(reach -> " ± " + unit.format(reach))
-                .orElse("");
+    private String formatMean(Number number) {
+        var interval = confidenceInterval(number);
+        var ends = formatInterval(unit, interval.low(), interval.high());
+        return unit.format(number.mean()) + (ends.isEmpty() ? "" : " (" + ends + ")");
+    }
+
+    /// Empty if its ends look alike.
+    static String formatInterval(ValueUnit unit, double low, double high) {
+        return unit.format(low).equals(unit.format(high))
+                ? ""
+                : unit.format(low) + " to " + unit.format(high);
     }
 }

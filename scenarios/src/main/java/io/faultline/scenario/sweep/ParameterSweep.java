@@ -1,6 +1,7 @@
 package io.faultline.scenario.sweep;
 
 import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Launcher;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Campaign.Ending;
 import io.faultline.scenario.campaign.PlanNormalizer;
@@ -105,6 +106,22 @@ public final class ParameterSweep implements Planner {
                             .mapToObj(i -> createCell(i, chosen.get(i), read, replay))
                             .toList();
             return new Plan(name, classPath, cells, points.size() - chosen.size(), seeds);
+        }
+
+        public List<String> variedPaths() {
+            return cells.isEmpty()
+                    ? List.of()
+                    : List.copyOf(cells.getFirst().values().sequencedKeySet());
+        }
+
+        /// The values of `--set` that all cells have.
+        public List<String> fixedSettings() {
+            return cells.stream()
+                    .limit(1)
+                    .flatMap(it -> Launcher.settingsIn(it.replay()).stream())
+                    .filter(it ->
+                            variedPaths().stream().noneMatch(path -> it.startsWith(path + "=")))
+                    .toList();
         }
 
         /// A copy with the unmodified scenario as the first cell. Other cells that equal the

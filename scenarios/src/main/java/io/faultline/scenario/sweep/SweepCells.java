@@ -87,6 +87,7 @@ public final class SweepCells {
     /// How a run went.
     ///
     /// @param finding what was found first, if anything is wrong
+    /// @param violated the names of the checks that it violated
     /// @param numbers by the position of their names; not a number where it has none
     record Row(
             long seed,
@@ -95,6 +96,7 @@ public final class SweepCells {
             String signature,
             String fingerprint,
             String finding,
+            List<String> violated,
             double[] numbers) {
 
         boolean isFault() {
@@ -116,6 +118,15 @@ public final class SweepCells {
 
         long count(Answer answer) {
             return rows.stream().filter(run -> run.answer() == answer).count();
+        }
+
+        /// The command of its first run that violated a check, or else of its first run.
+        Optional<String> replay() {
+            return Stream.concat(
+                            rows.stream().filter(it -> it.answer() == Answer.VIOLATED),
+                            rows.stream())
+                    .findFirst()
+                    .map(it -> cell.replay() + " --seed " + it.seed());
         }
 
         long conclusive() {
@@ -186,6 +197,11 @@ public final class SweepCells {
                 record.signature().text(),
                 record.fingerprint(),
                 finding == null ? "" : finding.getValue(),
+                record.isViolation()
+                        ? record.byFailure().stream()
+                                .flatMap(it -> it.findings().sequencedKeySet().stream().limit(1))
+                                .toList()
+                        : List.of(),
                 values);
     }
 

@@ -4,6 +4,7 @@ import io.faultline.model.Kind;
 import io.faultline.report.chart.SweepChart;
 import io.faultline.report.chart.ValueUnit;
 import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.report.page.CampaignHtml;
 import io.faultline.report.page.CampaignHtml.Banner;
 import io.faultline.report.text.Quantity;
@@ -42,7 +43,9 @@ public record SweepPage(
     private static final int MAX_HEAT_MAP_CELLS = 20_000;
     private static final int MAX_ROWS = 500;
     private static final int MAX_COLUMNS = 5;
-    private static final int MAX_COMMANDS = 8;
+    private static final int MAX_COMMANDS = 100;
+    private static final int OPEN_ROWS = 16;
+    private static final int OPEN_CHARTS = 3;
 
     /// The chart data of one statistic.
     ///
@@ -94,40 +97,44 @@ public record SweepPage(
     }
 
     String html() {
-        return CampaignHtml.renderPage("sweep: " + plan.name(), progress, this::writeBody);
+        return new Page("sweep: " + plan.name())
+                .reloading(progress.isPresent())
+                .render(this::writeBody);
     }
 
     private void writeBody(Html html) {
         writeBanner(html);
-        var facts = new LinkedHashMap<String, String>();
-        facts.put("Runs", report.headline(progress.isPresent()));
-        facts.put("Varied", String.join(", ", variedSettingPaths()));
-        report.describeExcludedCells().ifPresent(text -> facts.put("Excluded", text));
-        facts.put("Version", report.faultlineVersion());
-        CampaignHtml.writeFacts(facts, html);
         var shown = new ArrayList<Shown>();
         Shown.ofViolationRate(cells.runnable()).ifPresent(shown::add);
         metricDifferences.stream().map(Shown::of).forEach(shown::add);
         writeDifferences(shown, html);
-        if (!report.sensitivities().hasNothingToCompare()) {
-            CampaignHtml.writeSectionHeading("Which settings matter", html);
-            report.sensitivities().write(html);
-        }
-        writeTable(shown, html);
-        CampaignHtml.writeDefinitions(shown.stream().map(Shown::statisticName).toList(), html);
-        new LatencyTables(
-                        cells.runnable(),
-                        metricDifferences.stream()
-                                .map(MetricDifference::metric)
-                                .distinct()
-                                .limit(MAX_COLUMNS)
-                                .toList())
-                .write(html);
-        writeCommands(html);
-        html.appendRaw(
-                "<p class=\"note\">In this directory, <code>cells.csv</code> contains the metrics"
-                    + " per cell, <code>runs.csv</code> those per run, and <code>sweep.json</code>"
-                    + " both.</p>\n");
+        html.foldedUnless(cells.all().size() <= OPEN_ROWS, () -> writeTable(shown, html));
+        html.folded(() -> {
+            if (!report.sensitivities().hasNothingToCompare()) {
+                html.section("Which settings matter");
+                report.sensitivities().write(html);
+            }
+            new LatencyTables(
+                            cells.runnable(),
+                            metricDifferences.stream()
+                                    .map(MetricDifference::metric)
+                                    .distinct()
+                                    .limit(MAX_COLUMNS)
+                                    .toList())
+                    .write(html);
+            writeCommands(html);
+            html.section("About this sweep");
+            var facts = new LinkedHashMap<String, String>();
+            facts.put("Runs", report.headline(progress.isPresent()));
+            report.describeExcludedCells().ifPresent(text -> facts.put("Excluded", text));
+            facts.put("Version", report.faultlineVersion());
+            facts.put(
+                    "Files",
+                    "cells.csv has the metrics per cell, runs.csv those per run, and sweep.json"
+                            + " both");
+            CampaignHtml.writeFacts(facts, html);
+            CampaignHtml.writeDefinitions(shown.stream().map(Shown::statisticName).toList(), html);
+        });
     }
 
     private void writeBanner(Html html) {
@@ -170,7 +177,15 @@ public record SweepPage(
                                         : "No run was conclusive, so it is unknown whether the"
                                                 + " expectations hold. ")
                                 + interpretation())
-                .write(counts, html);
+                .write(
+                        counts,
+                        Stream.concat(
+                                        Stream.of(
+                                                "varied: " + String.join(", ", plan.variedPaths())),
+                                        report.describeViolations().stream())
+                                .map(it -> Html.capitalise(it) + ".")
+                                .toList(),
+                        html);
     }
 
     private String interpretation() {
@@ -196,21 +211,16 @@ public record SweepPage(
                                 .collect(Collectors.joining(", ")));
     }
 
-    private List<String> variedSettingPaths() {
-        return List.copyOf(plan.cells().getFirst().values().sequencedKeySet());
-    }
-
     private void writeDifferences(List<Shown> shown, Html html) {
-        CampaignHtml.writeSectionHeading("Differences between cells", html);
-        int paths = variedSettingPaths().size();
+        int paths = plan.variedPaths().size();
         long rows = distinctValuesOfSetting(0).size();
         long columns = paths == 2 ? distinctValuesOfSetting(1).size() : 1;
         // For a Latin hypercube sample, most of a heat map would be empty.
         boolean isMap = paths == 2 && rows * columns <= 2L * plan.cells().size();
         if (shown.isEmpty() || cells.compared() < 2) {
-            html.write("<div class=\"card\"><p>%s</p></div>\n", interpretation());
             return;
         }
+        html.section("Differences between cells");
         html.write("<p class=\"look\">%s</p>\n", readingGuide());
         if (paths > 1 && !isMap) {
             return;
@@ -219,17 +229,16 @@ public record SweepPage(
                 paths == 1
                         ? MAX_CHARTS
                         : Math.max(1, MAX_HEAT_MAP_CELLS / Math.max(1, rows * columns));
-        html.appendRaw(paths == 1 ? "<div class=\"grid\">\n" : "<div class=\"tables\">\n");
-        shown.stream()
-                .limit(most)
-                .forEach(one -> {
-                    if (paths == 1) {
-                        writeLineChart(one, html);
-                    } else {
-                        writeHeatMap(one, html);
-                    }
-                });
-        html.appendRaw("</div>\n");
+        var drawn = shown.stream().limit(most).toList();
+        int open = Math.min(drawn.size(), rows > OPEN_ROWS ? 1 : OPEN_CHARTS);
+        writeCharts(drawn.subList(0, open), html);
+        if (drawn.size() > open) {
+            html.write(
+                    "<details><summary>%s</summary>",
+                    Quantity.count(drawn.size() - open, "more metric"));
+            writeCharts(drawn.subList(open, drawn.size()), html);
+            html.appendRaw("</details>\n");
+        }
         if (shown.size() > most) {
             html.write(
                     "<p class=\"note\">%s</p>\n",
@@ -240,6 +249,19 @@ public record SweepPage(
                                             .map(Shown::statisticName)
                                             .collect(Collectors.joining(", "))));
         }
+    }
+
+    private void writeCharts(List<Shown> shown, Html html) {
+        boolean areLines = plan.variedPaths().size() == 1;
+        html.appendRaw(areLines ? "<div class=\"grid\">\n" : "<div class=\"tables\">\n");
+        for (var one : shown) {
+            if (areLines) {
+                writeLineChart(one, html);
+            } else {
+                writeHeatMap(one, html);
+            }
+        }
+        html.appendRaw("</div>\n");
     }
 
     private String readingGuide() {
@@ -253,7 +275,7 @@ public record SweepPage(
 
     /// The values of a setting, in order of first appearance.
     private List<String> distinctValuesOfSetting(int path) {
-        var name = variedSettingPaths().get(path);
+        var name = plan.variedPaths().get(path);
         return List.copyOf(
                 plan.cells().stream()
                         .map(cell -> cell.values().get(name))
@@ -278,15 +300,25 @@ public record SweepPage(
         html.appendRaw("<figure class=\"card\"><figcaption>");
         writeTitle(shown, html);
         html.appendRaw("</figcaption>");
-        var title = shown.statisticName() + " by " + variedSettingPaths().getFirst();
-        html.appendRaw(new SweepChart(title, shown.unit(), points).toSvg());
+        var title = shown.statisticName() + " by " + plan.variedPaths().getFirst();
+        html.appendRaw(
+                new SweepChart(
+                                title,
+                                shown.unit(),
+                                ScalableValue.axis(
+                                        plan.variedPaths().getFirst(),
+                                        points.stream().map(SweepChart.Point::label).toList()),
+                                points)
+                        .toSvg());
         html.appendRaw("<details><summary>Values</summary>");
         var table = html.startTable("numbers", points).withoutContainer();
         table.writeRows(point -> {
             html.appendElement("td", point.label());
             html.numberCell("", shown.unit().format(point.mean()));
             html.numberCell(
-                    "", formatInterval(shown.unit(), point.errorBarLow(), point.errorBarHigh()));
+                    "",
+                    MetricDifference.formatInterval(
+                            shown.unit(), point.errorBarLow(), point.errorBarHigh()));
         });
         html.appendRaw("</details></figure>\n");
     }
@@ -297,12 +329,6 @@ public record SweepPage(
             var others = String.join(", ", shown.identicalStatistics());
             html.write("<p class=\"note\">Identical to %s</p>", others);
         }
-    }
-
-    private static String formatInterval(ValueUnit scale, double low, double high) {
-        return scale.format(low).equals(scale.format(high))
-                ? ""
-                : scale.format(low) + " to " + scale.format(high);
     }
 
     private void writeHeatMap(Shown shown, Html html) {
@@ -317,7 +343,7 @@ public record SweepPage(
                 html.matrix(distinctValuesOfSetting(0))
                         .cornerCell()
                         .matrixColumns(distinctValuesOfSetting(1));
-        table.caption(variedSettingPaths().get(0) + " ↓   " + variedSettingPaths().get(1) + " →");
+        table.caption(plan.variedPaths().get(0) + " ↓   " + plan.variedPaths().get(1) + " →");
         table.writeRows(row -> {
             html.appendRowHeading(row);
             for (var column : distinctValuesOfSetting(1)) {
@@ -337,7 +363,9 @@ public record SweepPage(
         html.appendRaw(
                 "<td class=\"" + CampaignHtml.shadeClass(shown.relativePosition(point)) + "\">");
         html.appendText(shown.unit().format(point.mean()));
-        var interval = formatInterval(shown.unit(), point.lowerBound(), point.upperBound());
+        var interval =
+                MetricDifference.formatInterval(
+                        shown.unit(), point.lowerBound(), point.upperBound());
         if (!interval.isEmpty()) {
             html.appendElement("small", interval);
         }
@@ -345,11 +373,11 @@ public record SweepPage(
     }
 
     private void writeTable(List<Shown> shown, Html html) {
-        CampaignHtml.writeSectionHeading("Cells", html);
+        html.section("Cells");
         var columns = shown.subList(0, Math.min(MAX_COLUMNS, shown.size()));
         html.appendRaw("<div class=\"card\">");
         var rows = cells.all().subList(0, Math.min(MAX_ROWS, cells.all().size()));
-        var table = html.matrix(rows).matrixColumns(variedSettingPaths());
+        var table = html.matrix(rows).matrixColumns(plan.variedPaths());
         table.matrixColumns(Stream.of(Answer.values()).map(Kind::name).toList());
         table.matrixColumns(columns.stream().map(Shown::statisticName).toList());
         var positions = IntStream.range(0, MAX_ROWS).iterator(); // among the cells that ran
@@ -377,11 +405,13 @@ public record SweepPage(
 
     private void writeCommands(Html html) {
         var runnable = cells.runnable();
-        CampaignHtml.writeSectionHeading("Reproduce a run", html);
-        html.appendRaw("<div class=\"card\"><p>Run a single cell with any of its seeds:</p>\n");
-        var first = plan.seeds().part(1, 1).iterator().next();
+        html.section("Reproduce a run");
+        html.appendRaw(
+                "<div class=\"card\"><p>Each repeats a run of one cell: one that violated a check,"
+                        + " if any did.</p>\n");
+
         for (var found : runnable.subList(0, Math.min(MAX_COMMANDS, runnable.size()))) {
-            CampaignHtml.writeCommand("Run", found.cell().replay() + " --seed " + first, html);
+            found.replay().ifPresent(it -> html.writeCommand("Run", it));
         }
         if (runnable.size() > MAX_COMMANDS) {
             html.appendElement(

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
 
 /// The results of a parameter sweep, computed from its run log: per-cell statistics, the metrics
 /// that differ, and the sensitivity to each setting. Rendered as `sweep.json`, CSV tables, HTML and
@@ -152,6 +153,9 @@ public final class SweepReport {
                 .with("buildChange", outsideEvents.buildChange())
                 .with("complete", isComplete())
                 .with("leftOut", plan.leftOut())
+                .with("set", plan.fixedSettings())
+                .with("varied", plan.variedPaths())
+                .with("violated", runsByViolatedCheck().keySet())
                 .with("influence", sensitivities.json())
                 .with("cells", cells.all().stream().map(this::json));
     }
@@ -219,6 +223,7 @@ public final class SweepReport {
                                         + headline(false)
                                         + it.reason().map("; "::concat).orElse(""))
                         .orElseGet(() -> headline(false)));
+        describeViolations().ifPresent(lines::add);
         describeExcludedCells().ifPresent(lines::add);
         var shown =
                 metricDifferences.subList(0, Math.min(MAX_METRICS_SHOWN, metricDifferences.size()));
@@ -318,6 +323,28 @@ public final class SweepReport {
         return plan.seeds().count() == 1
                 ? "one seed"
                 : Quantity.count(plan.seeds().count(), "seed");
+    }
+
+    private SequencedMap<String, Long> runsByViolatedCheck() {
+        return cells.all().stream()
+                .flatMap(it -> it.rows().stream())
+                .flatMap(it -> it.violated().stream())
+                .collect(
+                        Collectors.groupingBy(it -> it, LinkedHashMap::new, Collectors.counting()));
+    }
+
+    /// Which checks were violated, if any were.
+    Optional<String> describeViolations() {
+        var checks =
+                runsByViolatedCheck().entrySet().stream()
+                        .map(it ->
+                                "'%s' in %s"
+                                        .formatted(
+                                                it.getKey(), Quantity.count(it.getValue(), "run")))
+                        .toList();
+        return checks.isEmpty()
+                ? Optional.empty()
+                : Optional.of("violated: " + String.join(", ", checks));
     }
 
     /// A sentence about the cells that constraints excluded, if any.

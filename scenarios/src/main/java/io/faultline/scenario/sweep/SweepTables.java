@@ -40,7 +40,7 @@ public record SweepTables(ParameterSweep.Plan plan, RunLog log, SweepCells cells
     public void writeRuns(OutputStream out) throws IOException {
         var csv = writer(out);
         var head = new ArrayList<>(List.of("cell"));
-        head.addAll(paths());
+        head.addAll(plan.variedPaths());
         head.addAll(List.of("seed", "answer", "exit_code", "signature", "fingerprint"));
         head.addAll(cells.names());
         line(csv, head);
@@ -63,7 +63,7 @@ public record SweepTables(ParameterSweep.Plan plan, RunLog log, SweepCells cells
     public void writeCells(OutputStream out) throws IOException {
         var csv = writer(out);
         var head = new ArrayList<>(List.of("cell"));
-        head.addAll(paths());
+        head.addAll(plan.variedPaths());
         head.addAll(List.of("runs", "held", "violated", "inconclusive"));
         head.addAll(List.of("violated_share", "violated_low95", "violated_high95"));
         head.addAll(List.of("number", "over", "n", "mean", "sd", "low95", "high95"));
@@ -193,12 +193,6 @@ public record SweepTables(ParameterSweep.Plan plan, RunLog log, SweepCells cells
         return value == Math.rint(value) && Math.abs(value) < 1L << 53
                 ? Long.toString((long) value)
                 : Double.toString(value);
-    }
-
-    private List<String> paths() {
-        return cells.all().isEmpty()
-                ? List.of()
-                : List.copyOf(cells.all().getFirst().cell().values().sequencedKeySet());
     }
 
     private static List<String> start(Found found) {

@@ -2,8 +2,8 @@ package io.faultline.scenario.tune;
 
 import io.faultline.report.chart.SettingCurve;
 import io.faultline.report.html.Html;
-import io.faultline.report.page.CampaignHtml;
 import io.faultline.scenario.compare.ComparedMetric;
+import io.faultline.scenario.sweep.ScalableValue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ record SettingCurves(TuningReport report, Tuner tuner) {
 
     void write(Html html) {
         var setting = tuner.current().cell().values().firstEntry().getKey();
-        CampaignHtml.writeSectionHeading("Trade-offs", html);
+        html.section("Trade-offs");
         html.appendRaw("<div class=\"grid pair\">\n");
         report.decidingMetrics().forEach(figure -> writeCurve(figure, setting, html));
         html.appendRaw("</div>\n");
@@ -43,7 +43,13 @@ record SettingCurves(TuningReport report, Tuner tuner) {
                 tuner.plan().goals().stream().filter(it -> it.metric().equals(figure)).toList();
         var bound = goals.stream().mapToDouble(goal -> goal.threshold().bound()).findFirst();
         writeFigure(
-                new SettingCurve(figure.name() + " by " + setting, figure.unit(), points, bound),
+                new SettingCurve(
+                        figure.name() + " by " + setting,
+                        figure.unit(),
+                        ScalableValue.axis(
+                                setting, points.stream().map(SettingCurve.Point::label).toList()),
+                        points,
+                        bound),
                 (goals.isEmpty() ? "" : "Goal: " + goals.getFirst().threshold().text() + ". ")
                         + (tuner.current().isCumulative(figure)
                                 ? "Mean per run."

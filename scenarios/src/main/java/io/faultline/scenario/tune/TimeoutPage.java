@@ -14,7 +14,7 @@ record TimeoutPage(TimeoutWording wording) {
                 .forEach((label, sentence) ->
                         facts.put(Html.capitalise(label), Html.capitalise(sentence) + "."));
         CampaignHtml.writeFacts(facts, html);
-        CampaignHtml.writeSectionHeading("Other values", html);
+        html.section("Other values");
         html.appendRaw("<div class=\"card\">");
         var rows = wording.table();
         var head = rows.getFirst();

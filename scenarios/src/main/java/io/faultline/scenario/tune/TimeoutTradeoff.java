@@ -9,9 +9,9 @@ import io.faultline.report.chart.ValueUnit;
 import io.faultline.report.html.Html;
 import io.faultline.report.metric.Metrics;
 import io.faultline.report.metric.Samples;
-import io.faultline.report.page.CampaignHtml;
 import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.compare.ComparedMetric;
+import io.faultline.scenario.sweep.ScalableValue;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -162,7 +162,7 @@ record TimeoutTradeoff(TuningReport report, Tuner tuner, List<TuningCandidate> c
     }
 
     void write(Histogram histogram, Html html) {
-        CampaignHtml.writeSectionHeading("Choosing the timeout", html);
+        html.section("Choosing the timeout");
         html.appendRaw("<div id=\"timeout\">\n");
         if (!histogram.silences.isEmpty()) {
             new SilenceHistogram(histogram.silences, histogram.timeouts).write(html);
@@ -190,6 +190,9 @@ record TimeoutTradeoff(TuningReport report, Tuner tuner, List<TuningCandidate> c
         var curve =
                 new RateCurve(
                         title,
+                        ScalableValue.axis(
+                                tuner.current().cell().values().firstEntry().getKey(),
+                                points.stream().map(RateCurve.Point::label).toList()),
                         points,
                         tuner.plan().budget().stream()
                                 .mapToDouble(it -> it.budget().count())
@@ -212,7 +215,13 @@ record TimeoutTradeoff(TuningReport report, Tuner tuner, List<TuningCandidate> c
         if (!points.isEmpty()) {
             SettingCurves.writeFigure(
                     new SettingCurve(
-                            "Detection time", ValueUnit.TIME, points, OptionalDouble.empty()),
+                            "Detection time",
+                            ValueUnit.TIME,
+                            ScalableValue.axis(
+                                    setting,
+                                    points.stream().map(SettingCurve.Point::label).toList()),
+                            points,
+                            OptionalDouble.empty()),
                     "The longest time from a failure until its failover, for each value of %s."
                             .formatted(setting),
                     html);

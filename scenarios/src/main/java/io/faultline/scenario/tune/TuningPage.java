@@ -7,6 +7,7 @@ import io.faultline.report.chart.ParetoChart.Side;
 import io.faultline.report.chart.SilenceHistogram;
 import io.faultline.report.chart.ValueUnit;
 import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.report.page.CampaignHtml;
 import io.faultline.report.page.CampaignHtml.Banner;
 import io.faultline.report.text.Quantity;
@@ -37,8 +38,9 @@ record TuningPage(
     private static final int MAX_ROWS = 50;
 
     String html() {
-        return CampaignHtml.renderPage(
-                "tune: " + plan().cells().name(), progressText, this::writeBody);
+        return new Page("tune: " + plan().cells().name())
+                .reloading(progressText.isPresent())
+                .render(this::writeBody);
     }
 
     private Tuner.Plan plan() {
@@ -66,12 +68,7 @@ record TuningPage(
                                             + " href=\"tuned.yaml\">tuned.yaml</a>.</p>\n"));
             return;
         }
-        var facts = new LinkedHashMap<String, String>();
-        facts.put("Goal", plan().goals().isEmpty() ? "none" : joinNames(plan().goals()));
-        facts.put("Costs", joinNames(plan().costs()));
-        facts.put("Seeds", report.describeSeeds());
-        facts.put("Version", report.faultlineVersion());
-        CampaignHtml.writeFacts(facts, html);
+        writeNextSteps(html);
         var qualifications = report.qualifications();
         if (!qualifications.isEmpty()) {
             html.appendRaw("<div class=\"card\">");
@@ -81,7 +78,7 @@ record TuningPage(
         var tradeoff = report.timeoutTradeoff();
         tradeoff.ifPresent(it -> it.write(report.silences(), html));
         for (var timeout : plan().derived()) {
-            CampaignHtml.writeSectionHeading("Latencies behind " + timeout.path(), html);
+            html.section("Latencies behind " + timeout.path());
             timeout.histogram(
                             selection().chosen().map(it -> it.cell().values().get(timeout.path())))
                     .write(html);
@@ -91,6 +88,10 @@ record TuningPage(
         if (curves.hasCurves()) {
             curves.write(html);
         }
+        html.folded(() -> writeEvidence(curves, html));
+    }
+
+    private void writeEvidence(SettingCurves curves, Html html) {
         // Runs are too short to count a budget's failovers, so their comparison says nothing.
         boolean isOfBudget = plan().budget().isPresent() && report.decidingMetrics().size() == 1;
         validation.filter(_ -> !isOfBudget).ifPresent(it -> validation(it, html));
@@ -98,10 +99,16 @@ record TuningPage(
             writeTradeoffs(html);
         }
         if (!tuner.sensitivities().hasNothingToCompare()) {
-            CampaignHtml.writeSectionHeading("Which settings matter", html);
+            html.section("Which settings matter");
             tuner.sensitivities().write(html);
         }
-        writeNextSteps(html);
+        html.section("About this tuning");
+        var facts = new LinkedHashMap<String, String>();
+        facts.put("Goal", plan().goals().isEmpty() ? "none" : joinNames(plan().goals()));
+        facts.put("Costs", joinNames(plan().costs()));
+        facts.put("Seeds", report.describeSeeds());
+        facts.put("Version", report.faultlineVersion());
+        CampaignHtml.writeFacts(facts, html);
     }
 
     private static String joinNames(List<?> things) {
@@ -141,7 +148,7 @@ record TuningPage(
     }
 
     private void writeSettings(Html html) {
-        CampaignHtml.writeSectionHeading("Best and current settings", html);
+        html.section("Best and current settings");
         var rows = new ArrayList<TuningCandidate>();
         rows.add(tuner.current());
         selection().chosen().filter(best -> best != tuner.current()).ifPresent(rows::add);
@@ -175,7 +182,7 @@ record TuningPage(
     }
 
     private void validation(HoldoutValidation proof, Html html) {
-        CampaignHtml.writeSectionHeading("Significance", html);
+        html.section("Significance");
         html.write(
                 "<p class=\"look\">%s</p>\n<div class=\"card\">",
                 "The best and the current settings were compared on %s that tuning did not use. Runs are paired by seed."
@@ -209,7 +216,7 @@ record TuningPage(
     }
 
     private void writeTradeoffs(Html html) {
-        CampaignHtml.writeSectionHeading("Trade-offs", html);
+        html.section("Trade-offs");
         html.write(
                 "<p class=\"look\">%s</p>\n",
                 "The line is the Pareto front: along it, improving one metric worsens another. The"
@@ -279,17 +286,15 @@ record TuningPage(
         };
     }
 
+    /// A scenario with a budget of failovers needs no faults, so a run of it may test nothing.
     private void writeNextSteps(Html html) {
-        CampaignHtml.writeSectionHeading("Next steps", html);
-        html.appendRaw("<div class=\"card\">");
-        selection()
-                .chosen()
-                .ifPresent(best -> {
-                    html.appendElement(
-                            "p", "The best settings are in tuned.yaml, next to this report.");
-                    CampaignHtml.writeCommand("Run", best.cell().replay(), html);
-                });
-        CampaignHtml.writeCommand("Current", tuner.current().cell().replay(), html);
-        html.appendRaw("</div>\n");
+        if (progressText.isEmpty() && selection().chosen().isPresent()) {
+            html.appendRaw(
+                    "<p class=\"note\">The scenario with the best settings is <a"
+                            + " href=\"tuned.yaml\">tuned.yaml</a>.</p>\n");
+            if (plan().budget().isEmpty()) {
+                html.writeCommand("Run the best", selection().chosen().get().cell().replay());
+            }
+        }
     }
 }

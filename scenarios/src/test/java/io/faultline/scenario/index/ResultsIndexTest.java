@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// What the list of all results says of them.
@@ -135,7 +136,7 @@ class ResultsIndexTest {
     @Test
     void resultsOutsideTheDefaultDirectoryCreateNoIndex() throws IOException {
         var before = Files.exists(ResultsIndex.DEFAULT_DIRECTORY);
-        ResultsIndex.regenerate(folder.resolve("out"));
+        Site.add(folder.resolve("out"), Optional.empty());
         assertThat(folder.resolve("index.html")).doesNotExist();
         assertThat(Files.exists(ResultsIndex.DEFAULT_DIRECTORY)).isEqualTo(before);
     }

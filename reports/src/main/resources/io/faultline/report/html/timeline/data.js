@@ -25,7 +25,7 @@ const MEANING = {
   rebalancing: ["recovery", "B", "recovery: rebalancing"], validating: ["recovery", "V", "recovery: validating"],
   bad: ["recovery", "✕", "recovery attempt failed"], text: ["recovery", "▲", "escalated to an operator"]
 };
-const ON = { failed: "letter-on-failed", found: "letter-on-found", gone: "letter-on-found", healthy: "text", phase: "text", fault: "text", guessed: "letter" };
+const ON = { failed: "letter-on-failed", found: "letter-on-found", busy: "letter-on-found", gone: "letter-on-found", healthy: "text", phase: "text", fault: "text", guessed: "letter" };
 const KINDS = [
   ["done", "completed"], ["lost", "rejected or lost"], ["median", "latency p50"], ["tail", "latency p99"],
   ["faults", "faults"], ["findings", "findings"], ["leadership", "leadership"],

@@ -36,7 +36,7 @@ function layout() {
   }
   if (!["belief", "recovery", "truth"].every(kind => hidden.has(kind))) {
     const all = shownRows();
-    const size = all.length > 40 ? 14 : all.length > 16 ? 22 : 30;
+    const size = all.length > 40 ? 14 : all.length > 12 ? 22 : 26;
     let place = "";
     if (all.length && !all[0].place) y += 8;
     for (const row of all) {
@@ -46,6 +46,7 @@ function layout() {
         placed.push({ heading: place, y: y - 5 });
       }
       put(row, row.isMember ? 14 : size);
+      if (row.busy?.length) put({ kind: "busy", name: "", bars: row.busy }, 13);
     }
   }
   height = y + 4;
@@ -92,6 +93,7 @@ function part(bar) {
 
 function target(bar) {
   if (bar.finding) return LINK + "found-" + bar.finding;
+  if (bar.entry !== undefined) return LINK + "event-" + bar.entry;
   if (bar.event !== undefined) return LINK + "event-" + events.index[bar.event];
   return LINK + "at-" + bar.from + (bar.name ? "-" + encodeURIComponent(bar.name) : "");
 }
@@ -113,11 +115,11 @@ function drawBar(lane, bar, next, y, size, into, drawn) {
     barHeight = Math.max(1.5, full * bar.share);
     barTop += full - barHeight;
   }
-  const isLink = lane.kind === "findings" || lane.kind === "faults";
+  const isLink = ["findings", "faults", "busy"].includes(lane.kind);
   const link = draw("a", { href: target(bar), tabindex: isLink ? "0" : "-1", "aria-label": bar.title + ", " + time(bar.from) });
   link.append(draw("title", {}, bar.title + ", " + time(bar.from) + (isPoint ? "" : " to " + time(bar.to) + " (" + span(bar.to - bar.from) + ")")));
   if (!isSign) {
-    const wide = Math.max(lane.kind === "faults" || lane.kind === "findings" ? 3 : 1.5, x2 - x1);
+    const wide = Math.max(isLink ? 3 : 1.5, x2 - x1);
     link.append(draw("rect", { class: "f-" + bar.ink + (bar.part ? " part" : ""), x: x1, y: barTop, width: wide, height: barHeight }));
     // One leader may follow another at once.
     if (lane.kind === "leadership") link.append(draw("rect", { class: "f-text", x: x1, y: barTop, width: 1, height: barHeight }));
@@ -153,7 +155,7 @@ function render() {
       continue;
     }
     const name = draw("text", {
-      class: lane.kind === "partition" ? "f-text" : "f-muted", x: isAbove ? 0 : left - 8, y: isAbove ? y - 3 : y + size / 2 + 4, "text-anchor": isAbove ? "start" : "end"
+      class: lane.isCulprit ? "f-bad" : lane.kind === "partition" ? "f-text" : "f-muted", x: isAbove ? 0 : left - 8, y: isAbove ? y - 3 : y + size / 2 + 4, "text-anchor": isAbove ? "start" : "end"
     }, lane.name);
     if (lane.members) {
       const isOpen = open.has(lane);

@@ -46,7 +46,7 @@ data.findings.forEach((finding, i) => {
   const key = finding.label + finding.certain;
   if (!found.has(key)) found.set(key, []);
   found.get(key).push({
-    ink: finding.certain ? "found" : "guessed", from: finding.from, to: finding.to, text: "#" + (i + 1), finding: i + 1,
+    ink: finding.certain ? "found" : "guessed", from: finding.from, to: finding.to, text: "", finding: i + 1,
     title: finding.label + (finding.certain ? "" : ", suspected") + ": " + said(finding.sentence)
   });
 });
@@ -66,7 +66,8 @@ function withPauses(bars, name, size) {
 }
 
 const rows = data.rows.map(row => ({
-  kind: "partition", name: row.name, place: row.place, story: row.story, who: row.who, size: row.size,
+  kind: "partition", name: row.name, place: row.place, story: row.story, who: row.who, size: row.size, isCulprit: row.isCulprit,
+  busy: (row.busy || []).map(work => ({ ...work, ink: "busy", text: work.label, title: row.name + " " + work.label })),
   bars: withPauses(barsOf(row, row.bars, row.name, row.size), row.name, row.size),
   members: row.members && Array.from({ length: row.members.length / 2 }, (_, i) => ({
     kind: "partition", name: row.members[2 * i], place: row.place, isMember: true,
@@ -92,7 +93,7 @@ const choice = make("div", { class: "choice", hidden: true });
 const range = make("output", { id: "range" + RUN });
 const readout = make("p", { class: "readout" });
 const legend = make("ul", { class: "legend" });
-const moment = make("div", { id: "moment" + RUN, class: "moment", role: "status" });
+const moment = make("div", { id: "moment" + RUN, class: "moment tip", role: "status" });
 const button = (text, label, action) => make("button", { type: "button", "aria-label": label, title: label, onclick: action }, text);
 const chip = (text, key, set, change) => make("label", { class: "chip" },
   make("input", { type: "checkbox", checked: true, value: key, onchange: event => {
@@ -108,9 +109,8 @@ function foldedChip(text) {
 
 live.append(
   make("p", { class: "look", id: "keys" + RUN },
-    "Drag or pinch to zoom into a time range; click a bar to see what happened and what caused it. ",
-    make("span", { class: "keys" }, "Keys: ← and → step through events, + and − zoom, Shift with ← or → pans, 0 shows the whole run."
-      + " Ctrl-scroll also zooms.")),
+    "Click a bar for its cause; drag or pinch to zoom. ",
+    make("span", { class: "keys" }, "Keys: ← and → step through events, or pan with Shift; + and − zoom; 0 shows all.")),
   make("div", { class: "tools" },
     button("+", "Zoom in", () => zoom(0.5)), button("−", "Zoom out", () => zoom(2)),
     button("◀", "Earlier", () => move(-0.5)), button("▶", "Later", () => move(0.5)),

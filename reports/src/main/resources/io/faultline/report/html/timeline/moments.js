@@ -18,7 +18,28 @@ function chain(n) {
   return causes;
 }
 
-function select(n) {
+// Shows the parts beside the last click, or else at the top of the timeline.
+let clicked = null;
+stage.addEventListener("click", event => { clicked = event.detail ? { x: event.pageX, y: event.pageY } : null; }, true);
+stage.addEventListener("keydown", event => {
+  clicked = null;
+  if (event.key === "Escape") moment.replaceChildren();
+});
+function showMoment(...parts) {
+  moment.replaceChildren(button("✕", "Close", () => moment.replaceChildren()), ...parts);
+  const box = live.getBoundingClientRect();
+  const left = clicked ? clicked.x - scrollX - box.left : box.width;
+  moment.style.left = clamp(left, 0, box.width - moment.offsetWidth) + "px";
+  moment.style.top = (clicked ? clicked.y - scrollY - box.top + 16 : stage.offsetTop) + "px";
+}
+
+// The work for which an event declares a shard failed, or during which it concerns that shard.
+function workBehind(n, name) {
+  const during = (row, work) => row.name === name && work.from <= events.at[n] && events.at[n] <= work.declared;
+  return rows.flatMap(row => row.busy.filter(work => work.entry === events.index[n] || during(row, work)))[0];
+}
+
+function select(n, name) {
   selected = n;
   const causes = chain(n);
   const effects = [];
@@ -31,10 +52,12 @@ function select(n) {
   });
   const parts = [make("h4", {}, time(events.at[n]) + ": " + events.text(n)), make("p", { class: "note" },
     "Observed by " + events.who(n) + "; entry " + count(events.index[n]) + " of the trace.")];
+  const work = workBehind(n, name);
+  if (work) parts.push(make("p", {}, work.cause));
   if (causes.length > 1) parts.push(make("h5", {}, "Causes"), list);
-  else parts.push(make("p", { class: "note" }, "None of the events in this report caused it."));
+  else if (!work) parts.push(make("p", { class: "note" }, "None of the events in this report caused it."));
   if (all) parts.push(make("h5", {}, "Effects"), make("ul", {}, ...effects.map(item), ...(all > 8 ? [make("li", {}, "… and " + count(all - 8) + " more")] : [])));
-  moment.replaceChildren(...parts);
+  showMoment(...parts);
   reveal(events.at[n]);
 }
 
@@ -55,8 +78,8 @@ function selectFinding(number) {
     const isEvent = n >= 0 && events.index[n] === finding.facts[i];
     facts.append(make("li", {}, n < 0 ? "" : linkTo(n), " " + said(finding.facts[i + 1]) + (isEvent ? ": " + events.text(n) : "")));
   }
-  moment.replaceChildren(
-    make("h4", {}, "#" + number + " " + finding.label + (finding.certain ? "" : ", suspected")),
+  showMoment(
+    make("h4", {}, finding.label + (finding.certain ? "" : ", suspected")),
     make("p", {}, "From " + time(finding.from) + " to " + time(finding.to) + ": " + said(finding.sentence) + "."),
     ...(finding.facts.length ? [make("h5", {}, "Evidence"), facts] : []),
     make("h5", {}, "Causes"), make("ol", {}, ...(selected < 0 ? [] : chain(selected).slice(-12).map(item))),
@@ -70,15 +93,16 @@ function follow() {
   if (!kind) return;
   if (kind === "found") selectFinding(+number);
   const n = kind === "event" ? events.ofEntry(+number) : name ? events.near(+number, decodeURIComponent(name)) : -1;
-  if (kind !== "found" && n >= 0) select(n);
+  if (kind !== "found" && n >= 0) select(n, name && decodeURIComponent(name));
   else if (kind === "at") {
     reveal(+number);
     const last = events.first(+number + 1) - 1;
     const around = [];
     selected = -1;
     for (let i = Math.max(0, last - 3); i < Math.min(events.size, last + 4); i++) around.push(item(i));
-    moment.replaceChildren(make("h4", {}, time(+number)), make("h5", {}, "Nearby events"), make("ul", {}, ...around));
+    showMoment(make("h4", {}, time(+number)), make("h5", {}, "Nearby events"), make("ul", {}, ...around));
   }
-  if (!live.contains(document.activeElement) || document.activeElement === document.body) live.scrollIntoView({ block: "nearest" });
+  moment.scrollIntoView({ block: "nearest" });
 }
 window.addEventListener("hashchange", follow);
+document.addEventListener("click", event => { if (!live.contains(event.target)) clicked = null; }, true);

@@ -250,7 +250,7 @@ final class ExplainCommand extends Subcommand {
         WholeFile.write(results.resolve("explain.txt"), text);
         WholeFile.write(results.resolve("explain.json"), data);
         var page = WholeFile.write(results.resolve("explain.html"), html);
-        Results.list(results, stderr());
+        Results.list(results, meant.directory(), stderr());
         print(json ? data : Launcher.rewriteReproduceLines(Path.of(""), shown), page);
     }
 
@@ -301,7 +301,7 @@ final class ExplainCommand extends Subcommand {
             var report = new ExplainReport(explanation, advice, meant.command(), lines);
             var results = makeDirectory(meant);
             var page = write(report, results);
-            Results.list(results, stderr());
+            Results.list(results, meant.directory(), stderr());
             ticker.silence();
             boolean isInterrupted = ticker.isInterrupted();
             var text = isBrief() ? report.briefText() : report.text();

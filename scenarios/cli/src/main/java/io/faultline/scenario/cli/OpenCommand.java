@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import io.faultline.report.Unchecked;
 import io.faultline.scenario.index.ResultsIndex;
+import io.faultline.scenario.index.Site;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -20,7 +21,8 @@ import java.util.Optional;
         name = "open",
         description = {
             "Opens the newest HTML report in the browser and prints its location.",
-            "out/index.html lists all results and can also be opened."
+            "Results that lack their report, also those of earlier releases, get one from their"
+                    + " stored files. out/index.html lists all results."
         })
 final class OpenCommand extends Subcommand {
 
@@ -43,8 +45,11 @@ final class OpenCommand extends Subcommand {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         var err = stderr();
+        if (Files.isDirectory(place)) {
+            Site.restore(place, it -> err.println("faultline: " + it.getMessage()));
+        }
         var page = findReport();
         if (page.isEmpty()) {
             err.println(

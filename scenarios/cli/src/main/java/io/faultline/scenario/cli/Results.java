@@ -2,13 +2,14 @@ package io.faultline.scenario.cli;
 
 import io.faultline.report.Unchecked;
 import io.faultline.scenario.campaign.ResultFiles;
-import io.faultline.scenario.index.ResultsIndex;
+import io.faultline.scenario.index.Site;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Where results go.
@@ -47,8 +48,13 @@ public final class Results {
 
     /// Has the list of all results know of new ones. Without it, they are there all the same.
     static void list(Path folder, PrintWriter err) {
+        list(folder, Optional.empty(), err);
+    }
+
+    /// @param source the results that they were made from
+    static void list(Path folder, Optional<Path> source, PrintWriter err) {
         try {
-            ResultsIndex.regenerate(folder);
+            Site.add(folder, source);
         } catch (IOException e) {
             err.println("faultline: cannot add these results to the index: " + e.getMessage());
         }

@@ -63,6 +63,11 @@ final class RunSource {
             return replay + " --seed " + scenario.seed();
         }
 
+        /// The directory of its earlier results.
+        Optional<Path> directory() {
+            return before.map(it -> it.scenario().toAbsolutePath().getParent());
+        }
+
         /// The fingerprint that the run had before, if that is known.
         Optional<String> fingerprint() {
             return before.flatMap(Recorded::fingerprint);

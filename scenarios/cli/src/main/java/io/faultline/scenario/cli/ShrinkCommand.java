@@ -114,8 +114,8 @@ final class ShrinkCommand extends Subcommand {
                             });
             var report = new ShrinkReport(shrunk.orElseThrow());
             ResultFiles.SHRINK.clear(results);
-            var file = report.write(results);
-            Results.list(results, err);
+            var file = report.write(results, meant.command());
+            Results.list(results, meant.directory(), err);
             ticker.silence();
             boolean isInterrupted = ticker.isInterrupted();
             printNow(

@@ -1,7 +1,7 @@
 package io.faultline.scenario.watch;
 
 import io.faultline.model.Kind;
-import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.report.page.HtmlReport;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Run;
@@ -141,8 +141,7 @@ final class Round {
         var shown = failure.or(search.tally()::lowestInconclusive);
         // A run that left no trace, such as that of a runaway entity, has no report.
         if (shown.filter(it -> RunRecord.NOTHING.equals(it.fingerprint())).isPresent()) {
-            runner.showReport(
-                    this, Html.renderPage("This run has no report", Optional.empty(), _ -> {}));
+            runner.showReport(this, new Page("This run has no report").render(_ -> {}));
             return;
         }
         // After a clean range, this also warms up the code that the next failure needs.

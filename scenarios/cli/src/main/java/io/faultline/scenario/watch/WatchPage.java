@@ -1,6 +1,7 @@
 package io.faultline.scenario.watch;
 
 import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.report.json.JsonObject;
 
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,7 @@ record WatchPage(WatchStatus status) {
 
     /// The full page. Without JavaScript, it reloads itself periodically.
     String html() {
-        return Html.servedPage("watch", status.headline() + " – Faultline", this::writeBody);
+        return new Page(status.headline()).served("watch").render(this::writeBody);
     }
 
     private void writeBody(Html html) {

@@ -1,6 +1,6 @@
 package io.faultline.scenario.watch;
 
-import io.faultline.report.html.Html;
+import io.faultline.report.html.Page;
 import io.faultline.scenario.watch.LoopbackHttpServer.Content;
 
 import java.io.IOException;
@@ -61,8 +61,7 @@ public final class WatchSession implements AutoCloseable {
 
     private Content latestReport() {
         return Content.html(
-                runner.report()
-                        .orElseGet(() -> Html.renderPage("No run yet", Optional.empty(), _ -> {})));
+                runner.report().orElseGet(() -> new Page("No run yet").render(_ -> {})));
     }
 
     /// The URL of the live page.
