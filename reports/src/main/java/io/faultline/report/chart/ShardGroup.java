@@ -27,10 +27,10 @@ import java.util.stream.Stream;
 record ShardGroup(String name, Location location, String summary, List<Health.Row> members) {
 
     /// Above this number of shards, rows are shared.
-    private static final int MAX_UNGROUPED_SHARDS = 24;
+    private static final int MAX_UNGROUPED_SHARDS = 16;
 
     /// More rows than this do not fit a screen.
-    private static final int MAX_ROWS = 24;
+    private static final int MAX_ROWS = 16;
 
     /// The number of time steps at which a shared row is sampled.
     private static final int SAMPLE_STEPS = 500;

@@ -1,5 +1,6 @@
 package io.faultline.report.diagnosis;
 
+import java.util.stream.Collectors;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
@@ -150,16 +151,11 @@ public record Cascade() implements Diagnosis {
         public List<Fact> facts() {
             var facts = new ArrayList<Fact>();
             faults.forEach(entry -> facts.add(new Fact(entry, "the trigger")));
+var failures = damage.stream().collect(Collectors.toMap(Damage::entry, Damage::partition, (one, _) -> one));
             for (var piece : damage) {
                 var harm = piece.partition + (piece.failed ? " fails" : " loses service");
-                var via =
-                        piece.through == piece.entry
-                                ? "its direct causal chain"
-                                : "entry " + Quantity.count(piece.through);
-                var text =
-                        "damage at depth %s: %s, caused by entry %s via %s"
-                                .formatted(piece.depth, harm, Quantity.count(piece.by), via);
-                facts.add(new Fact(piece.entry, text));
+                var cause = failures.containsKey(piece.by) ? "the failure of " + failures.get(piece.by) : "the trigger";
+facts.add(new Fact(piece.entry, "%s after %s, at step %s of its chain".formatted(harm, cause, piece.depth)));
             }
             return facts;
         }

@@ -32,7 +32,7 @@ final class HostLanes {
     private static final int MAX_FAULT_ROWS = 6;
 
     /// With more, the timeline would not fit on a screen.
-    private static final int MAX_SINGLE_LANES = 10;
+    private static final int MAX_SINGLE_LANES = 8;
 
     private static final int TICKS_PER_RUN = 400;
 

@@ -30,9 +30,6 @@ public record ExplainReport(Explanation explanation, Advice advice, String repla
 
     private static final int BAR = 20;
 
-    /// More times than these are left out in sentences, but for the last.
-    private static final int MOST_TIMES = 8;
-
     /// The name of a check says what is expected, so on its own it would read as good news.
     static String firstLine(String scenario, long seed, String check, Answer verdict) {
         return "%s, seed %s: %s%s"
@@ -140,12 +137,7 @@ public record ExplainReport(Explanation explanation, Advice advice, String repla
         var said = new ArrayList<String>();
         if (isOfPartitions) {
             said.addAll(damage(consequences));
-            said.add(
-                    String.format(
-                            Locale.ROOT,
-                            "each failure was necessary for %.2f others; %s from first to last",
-                            consequences.offspring(),
-                            Quantity.time(consequences.spread())));
+            if (consequences.complete()) { said.add(String.format(Locale.ROOT, "each failure was necessary for %.2f others", consequences.offspring())); }
         }
         for (var of : consequences.alignments()) {
             said.add(sentence(of));
@@ -195,29 +187,8 @@ public record ExplainReport(Explanation explanation, Advice advice, String repla
             return said;
         }
         long failed = damage.stream().filter(node -> node.what() == What.FAILURE).count();
-        said.add(
-                String.format(
-                        Locale.ROOT,
-                        "collateral damage: %s and %s longer than %s, from %s; %.2f per fault",
-                        Quantity.count(failed, "failure"),
-                        Quantity.count(consequences.pieces() - failed, "outage"),
-                        slo,
-                        Quantity.count(consequences.faults(), "fault"),
-                        consequences.reproduction()));
-        var reach = consequences.reach();
-        said.add(
-                "cumulative damage: %s; shards affected: %s; it spread for %s"
-                        .formatted(
-                                IntStream.range(0, reach.size())
-                                        .filter(i -> i < MOST_TIMES - 1 || i == reach.size() - 1)
-                                        .mapToObj(i ->
-                                                (i > MOST_TIMES - 1 ? "…, " : "")
-                                                        + reach.get(i).pieces()
-                                                        + " at "
-                                                        + reach.get(i).time())
-                                        .collect(Collectors.joining(", ")),
-                                reach.getLast().partitions(),
-                                Quantity.time(consequences.damageSpread())));
+        said.add("reruns without the %s confirm as collateral damage: %s and %s longer than %s".formatted(consequences.faults() == 1 ? "fault" : "faults", Quantity.count(failed, "failure"), Quantity.count(consequences.pieces() - failed, "outage"), slo));
+        
         said.add(
                 (consequences.isSelfSustaining()
                                 ? "self-sustaining: damage grows"

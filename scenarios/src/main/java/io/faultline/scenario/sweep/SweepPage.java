@@ -199,14 +199,12 @@ public record SweepPage(
             return "No metric differs significantly between the %s."
                     .formatted(Quantity.count(all, "cell"));
         }
-        return "%s between %s; largest differences: %s."
+        return "%s between the cells; largest differences: %s."
                 .formatted(
                         metricDifferences.size() == 1
                                 ? "1 metric differs"
                                 : Quantity.count(metricDifferences.size()) + " metrics differ",
-                        Quantity.count(all, "cell"),
-                        metricDifferences.stream()
-                                .limit(3)
+                        metricDifferences.stream().limit(3)
                                 .map(MetricDifference::metric)
                                 .collect(Collectors.joining(", ")));
     }

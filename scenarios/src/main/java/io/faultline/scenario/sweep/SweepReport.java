@@ -1,5 +1,6 @@
 package io.faultline.scenario.sweep;
 
+import io.faultline.report.chart.ValueUnit;
 import io.faultline.model.Kind;
 import io.faultline.report.Conclusion;
 import io.faultline.report.JsonResult;
@@ -249,7 +250,7 @@ public final class SweepReport {
                 }
                 row.add(
                         found.violated()
-                                .map(interval -> String.join(" to ", interval.percent()))
+                                .map(it -> MetricDifference.formatInterval(ValueUnit.SHARE, it.low(), it.high()))
                                 .orElse("–"));
                 for (var contrast : shown) {
                     row.add(contrast.formatCellMean(position));
@@ -266,13 +267,7 @@ public final class SweepReport {
         if (metricDifferences.isEmpty() && cells.compared() > 1) {
             lines.add("no metric differs significantly between the cells");
         } else if (metricDifferences.size() > shown.size()) {
-            lines.add(
-                    Quantity.count(metricDifferences.size() - shown.size(), "more metric")
-                            + (metricDifferences.size() - shown.size() == 1
-                                    ? " differs"
-                                    : " differ")
-                            + " between the cells: see "
-                            + SweepPage.NAME);
+            lines.add("%s differ between the cells; %s has all".formatted(Quantity.count(metricDifferences.size(), "metric"), SweepPage.NAME));
         }
         if (!sensitivities.hasNothingToCompare()) {
             lines.add("");

@@ -46,7 +46,11 @@ function layout() {
         placed.push({ heading: place, y: y - 5 });
       }
       put(row, row.isMember ? 14 : size);
-      if (row.busy?.length) put({ kind: "busy", name: "", bars: row.busy }, 13);
+      if (row.busy?.length) {
+        y -= 2; // The work belongs to the row above it.
+        put({ kind: "busy", name: "", bars: row.busy }, 13);
+        y += 4;
+      }
     }
   }
   height = y + 4;

@@ -134,8 +134,8 @@ class SiteTest {
                 "run " + EXAMPLES + "/outages/jussi.yaml",
                 "explain failures/load-transfer",
                 "shrink failures/load-transfer",
-                "search chain.yaml --set sync=false --seeds 1..30",
-                "search chain.yaml --set sync=false --seeds 1..15 --guided",
+                "search my-protocol/my-protocol.yaml --set sync=false --seeds 1..30",
+                "search my-protocol/my-protocol.yaml --set sync=false --seeds 1..15 --guided",
                 "sweep three-regions --vary suspect=1s,1500ms,2s,4s --repeat 3",
                 "tune timeouts.yaml",
                 "tune three-regions --goal 'detection.latency p99<5s' --vary suspect=1s,2s --vary"
