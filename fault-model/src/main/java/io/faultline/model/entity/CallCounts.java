@@ -9,24 +9,29 @@ public final class CallCounts {
     /// The seconds with calls, in ascending order.
     private int[] seconds = new int[16];
 
-    /// The calls up to and including each of those seconds.
+    /// The calls before each of those seconds.
     private long[] totals = new long[16];
 
     private int size;
 
+    // Most calls change only these, which saves them two cache misses.
+    private int lastSecond = -1;
+    private long total;
+
     /// @param nanos not before the time of the previous call
     public void add(long nanos) {
         int second = secondOf(nanos);
-        if (size == 0 || seconds[size - 1] != second) {
+        if (second != lastSecond) {
             if (size == seconds.length) {
                 seconds = Arrays.copyOf(seconds, 2 * size);
                 totals = Arrays.copyOf(totals, 2 * size);
             }
             seconds[size] = second;
-            totals[size] = size == 0 ? 0 : totals[size - 1];
+            totals[size] = total;
             size++;
+            lastSecond = second;
         }
-        totals[size - 1]++;
+        total++;
     }
 
     private static int secondOf(long nanos) {
@@ -41,6 +46,6 @@ public final class CallCounts {
     private long before(int second) {
         int found = Arrays.binarySearch(seconds, 0, size, second);
         int count = found >= 0 ? found : -found - 1;
-        return count == 0 ? 0 : totals[count - 1];
+        return count == size ? total : totals[count];
     }
 }
