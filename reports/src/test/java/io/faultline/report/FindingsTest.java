@@ -119,11 +119,11 @@ class FindingsTest {
     }
 
     @Test
-    void thePageSaysOfASetWhoIsInItAndNumbersWhatWasFound() throws IOException {
+    void thePageSaysOfASetWhoIsInItAndListsWhatWasFound() throws IOException {
         assertThat(Files.readString(new HtmlReport().write(result(List.of(LOSS, LOSS)), folder)))
                 .containsOnlyOnce("<code>quorum-loss{permanent}</code>")
                 .contains("<li>Crashed permanently: P0 P1</li>")
-                .contains(">#1</b> From 0.100s", ">#2</b> From 0.100s")
+                .contains("data-finding=\"1\">From 0.100s", "data-finding=\"2\">From 0.100s")
                 .contains("Certificate: gap, 2 facts");
     }
 
@@ -131,8 +131,8 @@ class FindingsTest {
     void thePageShowsOnlyTheFirstOfVeryManyFindingsOfAKind() throws IOException {
         var many = Collections.nCopies(30, LOSS);
         assertThat(Files.readString(new HtmlReport().write(result(many), folder)))
-                .contains(">#12</b>", "<p>… and 18 more.</p>")
-                .doesNotContain(">#13</b>");
+                .contains("id=\"finding-12\"", "<p>… and 18 more.</p>")
+                .doesNotContain("id=\"finding-13\"");
     }
 
     @Test

@@ -42,10 +42,10 @@ class ReportScriptsTest {
                 new ArrayList<>(
                         AbstractCommandLineRunner.getBuiltinExterns(
                                 CompilerOptions.Environment.BROWSER));
-        // The compiler knows the last three only as members of `window`.
+        // The compiler knows all but the first only as members of `window`.
         externs.add(
                 SourceFile.fromCode(
-                        "globals", "var uPlot, addEventListener, getSelection, matchMedia;"));
+                        "globals", "var uPlot, addEventListener, getSelection, matchMedia, scrollX, scrollY;"));
         var compiler =
                 new Compiler(
                         new PrintStream(
@@ -67,9 +67,9 @@ class ReportScriptsTest {
     @Test
     void theCompilerAcceptsTheReportScriptsButFlagsAMisspelledName() throws IOException {
         var scripts = new TreeMap<String, String>();
-        Stream.of("campaign.js", "program.js", "report.js", "watch.js")
+        Stream.of("commands.js", "program.js", "sequence.js", "watch.js")
                 .forEach(it -> scripts.put(it, Html.readResource(it)));
-        scripts.put("one timeline", SynchronizedTimelines.singleRunScript());
+        scripts.put("one timeline", SynchronizedTimelines.withTimeline(new Page("")).scripts().getLast());
         scripts.put(
                 "several timelines",
                 SynchronizedTimelines.assembleScript(SynchronizedTimelines.MULTI_RUN_SCRIPT, "1"));

@@ -55,13 +55,13 @@ class HtmlReportTest {
     @Test
     void theTimelinePrecedesTheExpectations() throws IOException {
         assertThat(markup(RESULT))
-                .containsSubsequence("<h2 id=\"when\"", "<h2 id=\"expectations\"");
+                .containsSubsequence("<h2 id=\"when\"", "<details class=\"fold\" id=\"expectations\"");
     }
 
     @Test
-    void theOverviewDirectlyFollowsTheBanner() throws IOException {
+    void theBannerIsFollowedByTheCommandsAndTheOverview() throws IOException {
         assertThat(markup(RESULT))
-                .contains("</header>\n<figure class=\"card\" id=\"failure-overview\">");
+                .containsSubsequence("</header>", "faultline explain ", "faultline run ", "id=\"failure-overview\"", "<h2");
     }
 
     @Test
@@ -123,7 +123,7 @@ class HtmlReportTest {
     void whatNeedsTheScriptIsHiddenWithoutIt() throws IOException {
         assertThat(page(RESULT))
                 .containsPattern("<input [^>]*id=\"filter\"[^>]* hidden")
-                .containsPattern("<button [^>]*id=\"copy\" hidden>");
+                .containsPattern("<button [^>]*data-copy hidden");
     }
 
     @Test

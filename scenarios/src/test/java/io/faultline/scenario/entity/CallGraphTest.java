@@ -252,7 +252,7 @@ class CallGraphTest {
                 .contains("all 10 workers of gateway were busy", "waiting for eu.");
         assertThat(new HtmlReport().write(result, folder))
                 .content()
-                .contains("<h3>gateway</h3>", "Requests in its queues", "Calls of it that succeed");
+                .contains("gateway queue", "requests waited", "gateway success");
     }
 
     @ParameterizedTest

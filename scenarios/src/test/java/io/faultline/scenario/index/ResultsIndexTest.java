@@ -33,7 +33,7 @@ class ResultsIndexTest {
     }
 
     private String writeIndexAndReadRows() throws IOException {
-        var page = Files.readString(new ResultsIndex(folder).write());
+        var page = Files.readString(new ResultsIndex(folder).write()).replaceAll("</?div>", "");
         return TABLE_ROW
                 .matcher(page)
                 .results()

@@ -48,13 +48,13 @@ class SearchPageTest {
     }
 
     @Test
-    void thePageBeginsWithWhatWasTriedAndWhatFailed() throws IOException {
+    void thePageBeginsWithWhatFailedAndFoldsTheRest() throws IOException {
         var report = search("1..20", 1);
         var page = new SearchPage(report, Optional.empty(), Optional.empty()).html();
 
         assertThat(page)
                 .containsSubsequence(
-                        "</header>", "<dt>Seeds</dt>", "<h2>Failures</h2>", "<h2 id=\"impact\">");
+                        "Violated: never suspicion-withdrawn", "</header>", "Failures</h2>", "<details class=\"fold\" id=\"impact\">", "<dt>Seeds</dt>");
         assertThat(page + report.text()).doesNotContain("←");
         assertThat(report.json()).contains("never suspicion-withdrawn ← status-changed");
     }
