@@ -3,6 +3,7 @@ package io.faultline.report;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
 import io.faultline.report.program.Timestamps;
+import io.faultline.report.text.Launcher;
 import io.faultline.report.text.ShellWords;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
@@ -78,7 +79,7 @@ public record JUnitXml() implements Report {
         property("fingerprint", result.fingerprint(), xml);
         property("verdict", result.answerInWords(), xml);
         property("exitCode", Integer.toString(conclusion.exitCode()), xml);
-        property("replay", result.replay(), xml);
+        property("replay", Launcher.asText(result.replay()), xml);
         property("version", result.version(), xml);
         line(xml, 2);
         xml.writeEndElement();
@@ -117,7 +118,7 @@ public record JUnitXml() implements Report {
     /// What tells the runs of one build apart, and is the same in the next build: the scenario as
     /// it was named, its settings and its seed.
     private static String className(Result result) {
-        var words = new ArrayList<>(ShellWords.split(result.replay()));
+        var words = new ArrayList<>(ShellWords.split(Launcher.asText(result.replay())));
         int scenario = words.indexOf("run") + 1;
         if (scenario == 0 || scenario == words.size()) {
             return result.scenario() + " --seed " + result.seed();
@@ -191,7 +192,8 @@ public record JUnitXml() implements Report {
         xml.writeStartElement(element);
         xml.writeAttribute("type", type);
         attribute("message", message, xml);
-        xml.writeCharacters(permitted(message + "\n\nreproduce: " + result.replay() + "\n"));
+        xml.writeCharacters(
+                permitted(message + "\n\nreproduce: " + Launcher.asText(result.replay()) + "\n"));
         xml.writeEndElement();
         line(xml, 2);
         xml.writeEndElement();

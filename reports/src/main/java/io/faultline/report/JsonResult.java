@@ -12,6 +12,7 @@ import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.metric.Tally;
+import io.faultline.report.text.Launcher;
 import io.faultline.report.timeline.Phases;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
@@ -56,7 +57,7 @@ public record JsonResult() implements Report {
                                 .map(Finding::label))
                 .withUnlessEmpty(
                         "violated", verdict.violations().stream().map(Judgement::name).toList())
-                .with("replay", result.replay())
+                .with("replay", Launcher.asText(result.replay()))
                 .with("mechanism", result.mechanism().map(Mechanism::lines))
                 .with("impact", result.impact())
                 .with(

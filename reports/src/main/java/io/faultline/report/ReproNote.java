@@ -48,6 +48,8 @@ public record ReproNote() implements Report {
                 result.conclusion().exitCode(),
                 result.version(),
                 way.isEmpty() ? "." : ShellWords.quoted(way),
-                Launcher.in(working, result.replay() + (isVacuous ? " --allow-vacuous" : "")));
+                Launcher.in(
+                        working,
+                        Launcher.asText(result.replay()) + (isVacuous ? " --allow-vacuous" : "")));
     }
 }

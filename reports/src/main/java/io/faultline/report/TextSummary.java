@@ -17,6 +17,7 @@ import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.metric.Tag;
 import io.faultline.report.program.ProgramRun;
+import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
@@ -187,7 +188,7 @@ public record TextSummary(boolean colour) {
 
     private static void reproduction(Result result, List<String> lines) {
         if (result.conclusion().status() != Conclusion.Status.HELD) {
-            lines.add("reproduce: " + result.replay());
+            lines.add("reproduce: " + Launcher.asText(result.replay()));
         }
     }
 

@@ -74,6 +74,9 @@ public final class Html {
             write(i % 2 == 0 ? "%s" : "<span data-file>%s</span>", parts[i]);
         }
         appendRaw("</code>");
+        if (parts.length > 1) {
+            appendRaw("<noscript>Its file is beside this page.</noscript>");
+        }
         writeCopyButton(label);
     }
 

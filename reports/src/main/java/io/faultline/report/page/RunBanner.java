@@ -121,12 +121,13 @@ final class RunBanner {
         return TimestampFormat.forRunEndingAt(result.outcome().clock());
     }
 
-    /// Capitalises a sentence, unless it begins with the name of a host.
+    /// Capitalises a sentence, unless it begins with the name of a host or a method.
     static String capitalise(String sentence, Result result) {
         var firstWord = WORD_END.split(sentence, 2)[0];
-        return result.programs().filter(it -> it.hasHost(firstWord)).isPresent()
-                ? sentence
-                : Html.capitalise(sentence);
+        boolean isName =
+                firstWord.chars().anyMatch(Character::isUpperCase)
+                        || result.timeline().hosts().contains(firstWord);
+        return isName ? sentence : Html.capitalise(sentence);
     }
 
     static void writeFacts(Result result, Html html) {

@@ -34,6 +34,14 @@ public final class Launcher {
                 .map(it -> LOCAL_LAUNCHER + " " + name + " " + it.substring(RUN.length()));
     }
 
+    /// A command for a file that is no page.
+    public static String asText(String command) {
+        return command.contains(FILE_MARK)
+                ? command.replace(FILE_MARK, "").replace(LOCAL_LAUNCHER, "faultline")
+                        + "  # in the directory of this report"
+                : command;
+    }
+
     /// The values of `--set` in a command.
     public static List<String> settingsIn(String command) {
         var words = ShellWords.split(command);

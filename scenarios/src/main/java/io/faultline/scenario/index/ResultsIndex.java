@@ -163,7 +163,11 @@ public record ResultsIndex(Path directory) {
                         : outcome.scenario());
         html.appendRaw("</a>");
         outcome.overrides().forEach(set -> html.write("<br><code>--set %s</code>", set));
-        html.write("</td><td>%s</td><td>", outcome.seeds());
+        html.write(
+                outcome.seeds().isEmpty()
+                        ? "</td><td>%s</td><td>"
+                        : "</td><td data-column=\"Seeds\">%s</td><td>",
+                outcome.seeds());
         outcome.details().forEach(it -> html.appendElement("div", it));
         html.appendRaw("</td>");
         html.appendElement("td", directory.relativize(entry.directory()).toString());

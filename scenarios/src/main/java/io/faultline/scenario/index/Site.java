@@ -39,7 +39,8 @@ public final class Site {
 
     /// Writes the pages that the results in and below a directory lack, from their stored files.
     ///
-    /// @param damaged is told of results that cannot be read
+    /// @param damaged is told of the results below it that cannot be read
+    /// @throws DamagedResults if those in the directory itself cannot
     public static void restore(Path directory, Consumer<DamagedResults> damaged)
             throws IOException {
         var restored = new ArrayList<Path>();
@@ -52,6 +53,9 @@ public final class Site {
                             entry.lastModified());
                     restored.add(entry.directory());
                 } catch (DamagedResults e) {
+                    if (entry.directory().equals(directory)) {
+                        throw e;
+                    }
                     damaged.accept(e);
                 }
             }

@@ -8,7 +8,9 @@ import io.faultline.report.page.CampaignHtml;
 import io.faultline.report.page.CampaignHtml.Banner;
 import io.faultline.report.program.EvidenceHtml;
 import io.faultline.report.program.SpanChart;
+import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
 import io.faultline.scenario.campaign.Signature;
@@ -25,6 +27,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -68,6 +71,11 @@ record StoredPage(IndexEntry entry) {
                         outcome.details().stream()
                                 .map(it -> Html.withFullStop(Html.capitalise(it)))
                                 .toList());
+        var violated = fields.has("violated") ? List.<String>of() : violatedChecks();
+        if (!violated.isEmpty()) {
+            lines.addFirst("Violated: " + String.join(", ", violated) + ".");
+        }
+        boolean isSweep = entry.kind() == IndexEntry.Kind.SWEEP && !violated.isEmpty();
         if (fields.has("mechanism")) {
             fields.list("mechanism").forEach(it -> lines.add(it.toString()));
         }
@@ -79,11 +87,11 @@ record StoredPage(IndexEntry entry) {
                                         + ". A seed repeats only within one version."
                                 : ".");
         new Banner(
-                        outcome.verdictStyle(),
+                        isSweep ? "violated" : outcome.verdictStyle(),
                         '≡',
                         Kind.name(entry.kind())
                                 + (outcome.seeds().isEmpty() ? "" : ", seeds " + outcome.seeds()),
-                        Html.capitalise(outcome.verdict()),
+                        isSweep ? "Violations" : Html.capitalise(outcome.verdict()),
                         outcome.scenario(),
                         lines.isEmpty() ? sentence : lines.getFirst())
                 .write(
@@ -93,8 +101,28 @@ record StoredPage(IndexEntry entry) {
                                         .toList(),
                         html);
         if (fields.has("replay") && entry.kind() != IndexEntry.Kind.SEARCH) {
-            html.writeCommand("Run", fields.text("replay"));
+            html.writeCommand(
+                    "Run",
+                    Files.exists(entry.directory().resolve("scenario.yaml"))
+                            ? Launcher.runBesidePage("scenario.yaml", fields.text("replay"))
+                            : fields.text("replay"));
         }
+    }
+
+    /// Earlier releases name them only in each run.
+    private List<String> violatedChecks() {
+        if (!EnumSet.of(IndexEntry.Kind.RUN, IndexEntry.Kind.SEARCH, IndexEntry.Kind.SWEEP)
+                        .contains(entry.kind())
+                || entry.kind() == IndexEntry.Kind.SEARCH
+                        && Files.notExists(entry.directory().resolve("runs.ndjson"))) {
+            return List.of();
+        }
+        return StoredRuns.read(entry.directory(), List.of(), _ -> false).cells().stream()
+                .flatMap(it -> it.rows().stream())
+                .filter(it -> it.answer() == Answer.VIOLATED)
+                .flatMap(it -> it.findings().sequencedKeySet().stream().limit(1))
+                .distinct()
+                .toList();
     }
 
     private void writeContent(Fields fields, Html html) throws IOException {
@@ -220,7 +248,7 @@ record StoredPage(IndexEntry entry) {
                                 List.of(
                                         name,
                                         new ComparedMetric(name).formatValue(value.doubleValue())));
-                    } else if (metric.has("p50")) {
+                    } else if (metric.values().get("p50") instanceof Long) {
                         rows.add(
                                 List.of(
                                         name,

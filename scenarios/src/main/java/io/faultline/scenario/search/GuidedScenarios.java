@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /// search. Copies the programs' inputs next to the file, so that its directory can be moved.
 public final class GuidedScenarios {
 
-    static final String NAME = "scenario.yaml";
+    public static final String NAME = "scenario.yaml";
 
     private final ParsedScenario baseScenario;
     private final Path directory;

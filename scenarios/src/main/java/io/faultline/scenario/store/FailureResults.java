@@ -2,6 +2,7 @@ package io.faultline.scenario.store;
 
 import io.faultline.model.RecordCopier;
 import io.faultline.report.program.PassingRuns;
+import io.faultline.report.text.Launcher;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Guidance;
@@ -33,10 +34,6 @@ import java.util.stream.Stream;
 /// @param version the Faultline version
 public record FailureResults(GuidedScenarios scenarios, String version) {
 
-    /// The command of a guided run, which stays valid when its directory is moved.
-    private static final String REPLAY_COMMAND =
-            "faultline run scenario.yaml  # in the directory of this report";
-
     /// Writes a run that has just finished.
     public void write(RunRecord record, Run run, Path directory) throws IOException {
         write(record.seed(), record.guidance().map(Guidance::settings), run, directory);
@@ -45,7 +42,10 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
     private void write(
             long seed, Optional<? extends Map<String, String>> settings, Run run, Path directory)
             throws IOException {
-        var replay = settings.isPresent() ? REPLAY_COMMAND : run.result().replay();
+        var replay =
+                settings.isPresent()
+                        ? Launcher.runBesidePage(GuidedScenarios.NAME, run.result().replay())
+                        : run.result().replay();
         var result = RecordCopier.in(run.result(), "version", version, "replay", replay);
         var scenario = scenario(seed, settings);
         ResultFiles.RUN.deleteFromOwn(directory);

@@ -33,7 +33,9 @@ class ResultsIndexTest {
     }
 
     private String writeIndexAndReadRows() throws IOException {
-        var page = Files.readString(new ResultsIndex(folder).write()).replaceAll("</?div>", "");
+        var page =
+                Files.readString(new ResultsIndex(folder).write())
+                        .replaceAll("</?div>| data-column=\"Seeds\"", "");
         return TABLE_ROW
                 .matcher(page)
                 .results()

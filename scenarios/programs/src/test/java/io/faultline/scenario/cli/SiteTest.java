@@ -58,12 +58,12 @@ class SiteTest {
     @BeforeAll
     static void start() throws IOException, InterruptedException {
         browser = Browser.start();
-        var launcher = Files.createDirectory(directory.resolve("my bin")).resolve("faultline");
+        var launcher = Files.createDirectory(directory.resolve("bin")).resolve("faultline");
         Files.writeString(
                 launcher,
                 """
                 #!/bin/sh
-                case $1 in explain|shrink) set -- "$@" --budget 4s;; esac
+                case $1 in explain|shrink) set -- "$@" --budget 2s;; esac
                 exec %s "$@"
                 """
                         .formatted(
@@ -74,10 +74,7 @@ class SiteTest {
                                                                 "bin",
                                                                 "java")
                                                         .toString(),
-                                                "-D"
-                                                        + Launcher.HOME_PROPERTY
-                                                        + "="
-                                                        + launcher.getParent(),
+                                                "-D" + Launcher.COMMAND_PROPERTY + "=bin/faultline",
                                                 "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
                                                 "--enable-native-access=ALL-UNNAMED",
                                                 "-cp",
@@ -112,7 +109,7 @@ class SiteTest {
     }
 
     private static String faultline(String arguments) throws IOException, InterruptedException {
-        return run("'my bin/faultline' " + arguments);
+        return run("bin/faultline " + arguments);
     }
 
     private static Path pageIn(String output) {
@@ -145,7 +142,7 @@ class SiteTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void aPageIsShortWorksAndAgreesWithTheTerminal(String command)
+    void aPageIsShortWorksAgreesWithTheTerminalAndCanBeRestored(String command)
             throws IOException, InterruptedException {
         var output = faultline(command);
         var page = pageIn(output);
@@ -164,7 +161,10 @@ class SiteTest {
                 check(other);
             }
         }
-        check(directory.resolve("out/index.html"));
+
+        Files.delete(page);
+        assertThat(faultline("open " + page.getParent())).startsWith(page.toString());
+        check(page);
     }
 
     @Test
@@ -209,19 +209,11 @@ class SiteTest {
                         "varied: timeout",
                         "violated: never cascade",
                         "chosen: failure=4s");
-    }
-
-    @ParameterizedTest
-    @MethodSource("commands")
-    void storedResultsGetTheirPageBack(String command) throws IOException, InterruptedException {
-        var page = pageIn(faultline(command));
-        Files.delete(page);
-        assertThat(faultline("open " + page.getParent())).contains(page.toString());
-        check(page);
+        check(directory.resolve("out/index.html"));
     }
 
     static Stream<String> cascades() {
-        return IntStream.of(12, 300, 100_000)
+        return IntStream.of(12, 300, Boolean.getBoolean("validation") ? 100_000 : 1_000)
                 .boxed()
                 .flatMap(it ->
                         Stream.of(
