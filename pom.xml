@@ -106,6 +106,7 @@
     <mongodb.version>8.3</mongodb.version>
     <postgresql-server.version>18</postgresql-server.version>
     <redis-server.version>8.8</redis-server.version>
+    <valkey-server.version>9.1</valkey-server.version>
 
     <grpc.version>1.86.0</grpc.version>
     <microraft.version>0.9</microraft.version>

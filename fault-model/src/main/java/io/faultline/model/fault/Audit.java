@@ -13,6 +13,9 @@ public interface Audit {
     /// Whether all clients have found the state intact since the last request.
     boolean hasPassed();
 
+    /// Whether it fails while an acknowledged write is missing, as it is while its job is leased.
+    boolean findsMissingWrites();
+
     /// How long it takes for each call of the clients to recur, if the audit sets their pace.
     OptionalLong roundNanos();
 }

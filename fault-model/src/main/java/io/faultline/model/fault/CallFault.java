@@ -26,7 +26,11 @@ public sealed interface CallFault extends Fault, ProgramFault
     @Override
     default Runnable inject(World world, Effect effect) {
         var traffic = Traffic.of(List.of(), from(), to(), world, effect);
-        var name = call().map(RegexLiteral::predicateFor).orElse(_ -> true);
+        var name =
+                call().map(it ->
+                                RegexLiteral.predicateFor(it)
+                                        .or(call -> CallObserved.isNamed(call, it)))
+                        .orElse(_ -> true);
         Class<?> event =
                 switch (this) {
                     case LostRequest _, DelayedRequest _, ErrorReply _ -> CallSent.class;

@@ -31,11 +31,15 @@ public class Episodes {
     /// With less of chaos left after an episode, the load may end before the recovery shows.
     private static final long MIN_RECOVERY_NANOS = Duration.ofSeconds(5).toNanos();
 
+    /// For how long a prolonged chaos waits for any trigger.
+    private static final long MAX_IDLE_NANOS = Duration.ofSeconds(5).toNanos();
+
     private final RecoveryWatch recovery;
     private final Audit audit;
 
     private boolean isAuditDue;
     private long chaosEnd;
+    private long lastBlocked;
     private final SequencedSet<Integer> waiting = new LinkedHashSet<>();
     private OptionalInt current = OptionalInt.empty();
 
@@ -92,7 +96,7 @@ public class Episodes {
             Audit audit) {
         this.audit = audit;
         this.chaosEnd = chaosEnd.nanos();
-        recovery = new RecoveryWatch(chaosStart.nanos(), areReplicas);
+        recovery = new RecoveryWatch(chaosStart.nanos(), areReplicas, !audit.findsMissingWrites());
     }
 
     /// Adds a fault to an episode.
@@ -118,6 +122,30 @@ public class Episodes {
     @NonEvent
     public boolean hasFaultAfter(SimTime time) {
         return recovery.settledAt() > time.nanos();
+    }
+
+    /// Whether more chaos would let a further episode begin, or show the recovery from the last
+    /// one. It is asked about once a second.
+    ///
+    /// @param patience how long the system may take to recover from an episode
+    @NonEvent
+    public boolean needsTime(SimTime time, Duration patience) {
+        long now = time.nanos();
+        long sinceFault = now - recovery.settledAt();
+        if (waiting.isEmpty()) {
+            return sinceFault < MIN_RECOVERY_NANOS;
+        }
+        if (sinceFault < 0 || !isReady(now)) {
+            lastBlocked = now;
+            return sinceFault < patience.toNanos();
+        }
+        // The calls of the remaining episodes may never come.
+        return now - Math.max(lastBlocked, recovery.settledAt())
+                < MAX_IDLE_NANOS + recovery.longestPeriod();
+    }
+
+    private boolean isReady(long now) {
+        return recovery.hasRecovered(now) && !isAuditDue && audit.hasPassed();
     }
 
     /// Ends chaos before the time that the constructor was given.
@@ -172,10 +200,7 @@ public class Episodes {
 
     private boolean tryBegin(int episode) {
         long now = Kronos.currentTime();
-        if (!waiting.contains(episode)
-                || !recovery.hasRecovered(now)
-                || isAuditDue
-                || !audit.hasPassed()) {
+        if (!waiting.contains(episode) || !isReady(now)) {
 
             return false;
         }

@@ -33,6 +33,7 @@ final class RecoveryWatch {
     private static final int MIN_REGULAR_CALLS = 3;
 
     private final long chaosStart;
+    private final boolean awaitsGuesses;
     private final BiPredicate<String, String> areReplicas;
     private final Map<Activity, LongSummaryStatistics> baseline = new LinkedHashMap<>();
 
@@ -52,7 +53,9 @@ final class RecoveryWatch {
     private boolean isLearning = true;
     private long settledAt;
 
-    RecoveryWatch(long chaosStart, BiPredicate<String, String> areReplicas) {
+    /// @param awaitsGuesses whether it also waits for the deliveries that are only guessed
+    RecoveryWatch(long chaosStart, BiPredicate<String, String> areReplicas, boolean awaitsGuesses) {
+        this.awaitsGuesses = awaitsGuesses;
         this.chaosStart = chaosStart;
         this.areReplicas = areReplicas;
     }
@@ -167,10 +170,18 @@ final class RecoveryWatch {
                 || now >= settledAt
                         && missing.isEmpty()
                         && startingServers.isEmpty()
-                        && dueRedeliveries().isEmpty();
+                        && dueRedeliveries().isEmpty()
+                        && (!awaitsGuesses
+                                || now >= settledAt + DueRedeliveries.MAX_GUESSED_NANOS
+                                || possibleRedeliveries().isEmpty());
     }
 
+    /// Without the guessed ones.
     List<CallObserved> dueRedeliveries() {
+        return possibleRedeliveries().stream().filter(it -> !DueRedeliveries.isGuess(it)).toList();
+    }
+
+    private List<CallObserved> possibleRedeliveries() {
         return DueRedeliveries.in(
                 Simulation.current("an episode").trace(), settledAt, Kronos.currentTime());
     }

@@ -4,6 +4,7 @@ import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.CallObserved;
 
+import java.time.Duration;
 import java.util.List;
 
 /// Annotates a trace with the deliveries whose acknowledgements a fault has prevented, or may have
@@ -11,6 +12,9 @@ import java.util.List;
 public record DueRedeliveries(List<Delivery> deliveries) {
     /// The name of a delivery that cannot be read, whose existence and timeout are guessed.
     public static final String UNREAD = "deliver *";
+
+    /// How long a run of episodes waits for such a delivery: a minute, and the time for its work.
+    public static final long MAX_GUESSED_NANOS = Duration.ofSeconds(66).toNanos();
 
     public static boolean isGuess(CallObserved delivery) {
         return delivery.call().equals(UNREAD);

@@ -25,6 +25,21 @@ public sealed interface CallObserved extends Observed.OfPart {
                 && words[0].chars().noneMatch(Character::isLowerCase);
     }
 
+    /// Whether a scenario's word names a call. The command alone names the calls of all scripts of
+    /// Redis.
+    static boolean isNamed(String call, String wanted) {
+        return call.equals(wanted)
+                || isScript(wanted) && call.startsWith(wanted.replace("SHA", "") + " ");
+    }
+
+    /// Whether a command of Redis runs a script, which its first argument identifies.
+    static boolean isScript(String command) {
+        return switch (command) {
+            case "EVAL", "EVAL_RO", "EVALSHA", "EVALSHA_RO", "FCALL", "FCALL_RO" -> true;
+            default -> false;
+        };
+    }
+
     /// Whether a call asks for a change.
     enum Access {
         READ,

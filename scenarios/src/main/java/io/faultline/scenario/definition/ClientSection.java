@@ -47,6 +47,10 @@ public interface ClientSection {
     /// How long an attempt of each client may take.
     Map<String, Duration> attemptTimeouts();
 
+    /// After how long a queue gives an interrupted job to a worker again, if the scenario states
+    /// that.
+    Optional<Duration> lease();
+
     /// The most by which the checks extend a run.
     Duration maxCheckTime();
 

@@ -1,12 +1,10 @@
 package io.faultline.scenario.definition;
 
-import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.effect.EffectReport;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.format.Parameters;
-import io.faultline.scenario.format.Span;
 import io.faultline.scenario.format.Unbinder;
 import io.faultline.scenario.format.YamlWriter;
 
@@ -64,7 +62,7 @@ public record ComparedEffects(Scenario scenario) {
             return Optional.of(
                     "suspending the test would distort the thresholds or expect.failover");
         }
-        return scenario.script().isEmpty() && scenario.faults().stream().allMatch(this::canWait)
+        return new ProlongedChaos(scenario).canWait()
                 ? Optional.empty()
                 : Optional.of(
                         "a fault or an action has a fixed time; give each fault an 'episode', and"
@@ -80,14 +78,6 @@ public record ComparedEffects(Scenario scenario) {
                 .count();
     }
 
-    private boolean canWait(PlannedFault fault) {
-        return fault.includesWarmup()
-                || fault.episode().isPresent()
-                        && fault.within()
-                                .filter(it -> it.to().compareTo(scenario.phases().chaos()) < 0)
-                                .isEmpty();
-    }
-
     /// The most by which the comparison prolongs chaos.
     public Duration maxExtraChaos() {
         return scenario.clients()
@@ -98,27 +88,5 @@ public record ComparedEffects(Scenario scenario) {
                                 .plusHours(2)
                                 .multipliedBy(it.programHosts().size()))
                 .orElse(Duration.ZERO);
-    }
-
-    /// The scenario by which faults are scheduled: their windows last as long as chaos may.
-    public Scenario withLongestChaos() {
-        if (!isEnabled()) {
-            return scenario;
-        }
-        var chaos = scenario.phases().chaos().plus(maxExtraChaos());
-        return RecordCopier.in(
-                withChaos(chaos),
-                "faults",
-                scenario.faults().stream()
-                        .map(it ->
-                                it.with(
-                                        it.schedule(),
-                                        it.within().map(span -> new Span(span.from(), chaos))))
-                        .toList());
-    }
-
-    private Scenario withChaos(Duration chaos) {
-        return RecordCopier.in(
-                scenario, "phases", RecordCopier.in(scenario.phases(), "chaos", chaos));
     }
 }

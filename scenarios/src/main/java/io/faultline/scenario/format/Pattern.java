@@ -3,6 +3,7 @@ package io.faultline.scenario.format;
 import io.faultline.kernel.Observation;
 import io.faultline.model.Kind;
 import io.faultline.model.RegexLiteral;
+import io.faultline.model.observation.CallObserved;
 import io.faultline.report.course.Aside;
 
 import java.util.Collections;
@@ -75,7 +76,11 @@ public record Pattern<T>(Class<? extends T> kind, Map<String, Object> values) {
         return Component.of(meant()).stream()
                 .filter(component -> values.containsKey(Kind.kebab(component.name())))
                 .filter(component ->
-                        isMeant(values.get(Kind.kebab(component.name())), component.of(what)))
+                        isMeant(values.get(Kind.kebab(component.name())), component.of(what))
+                                || what instanceof CallObserved call
+                                        && "call".equals(component.name())
+                                        && values.get("call") instanceof String name
+                                        && CallObserved.isNamed(call.call(), name))
                 .count();
     }
 

@@ -217,11 +217,11 @@ public final class CallCoverage {
                 call, scenario.clients().filter(it -> it.hosts().contains(caller)).isPresent());
     }
 
-    /// The kills at the writes of the first start, in the order of these writes.
+    /// The trials at the writes of the first start, in the order of these writes.
     List<Trial> firstStartTrials() {
         return calls.keySet().stream()
                 .filter(it -> !it.from().equals(it.to())) // Replicas join; they do not migrate.
-                .map(it -> new Trial(Action.KILL_AT_FIRST_START, it))
+                .flatMap(route -> Action.atFirstStart().stream().map(it -> new Trial(it, route)))
                 .filter(it -> !sitesOf(it).isEmpty())
                 .toList();
     }
@@ -254,9 +254,8 @@ public final class CallCoverage {
                                         && trial.action() != Action.ERROR_AFTER
                                 || it.access() == Access.WRITE
                                 || it.access() == Access.UNKNOWN)
-                .filter(it ->
-                        trial.action() != Action.KILL_AT_FIRST_START || isWriteOfFirstStart(it))
-                .filter(it -> trial.action() != Action.LOSE_REPLY || it.hasReply())
+                .filter(it -> !trial.action().isAtFirstStart() || isWriteOfFirstStart(it))
+                .filter(it -> trial.action().inChaos() != Action.LOSE_REPLY || it.hasReply())
                 // Replicas of a broker fetch from each other, but consume nothing.
                 .filter(_ ->
                         trial.action() != Action.KILL_CONSUMER
@@ -282,10 +281,15 @@ public final class CallCoverage {
                 .filter(it -> !started.contains(it) || merged(it).count() > 0)
                 .sorted(Comparator.comparing(Route::from).thenComparing(Route::to))
                 .forEach(it -> rows.add(rowOf(it, cellsOf(it), originOf(merged(it)))));
-        for (var trial : atFirstStart) {
-            var cell = tallyOf(trial).toCell(Action.KILL_CALLER);
-            rows.add(rowOf(trial.route(), List.of(cell), CallOrigin.FIRST_START));
-        }
+        atFirstStart.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                Trial::route,
+                                LinkedHashMap::new,
+                                Collectors.mapping(
+                                        it -> tallyOf(it).toCell(it.action().inChaos()),
+                                        Collectors.toList())))
+                .forEach((route, cells) -> rows.add(rowOf(route, cells, CallOrigin.FIRST_START)));
         return rows;
     }
 
@@ -305,6 +309,9 @@ public final class CallCoverage {
 
     /// False once another trial of its cell has decided that.
     boolean hasUntriedCell(Trial trial) {
+        if (trial.action().isAtFirstStart()) {
+            return tallyOf(trial).status() == Status.NOT_TRIED;
+        }
         return cellsOf(trial.route()).stream()
                 .filter(it -> it.fault == columnOf(trial))
                 .allMatch(it -> it.status == Status.NOT_TRIED);

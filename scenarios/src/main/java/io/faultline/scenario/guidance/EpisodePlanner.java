@@ -1,5 +1,6 @@
 package io.faultline.scenario.guidance;
 
+import io.faultline.model.RecordCopier;
 import io.faultline.model.observation.CallObserved.Access;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.definition.ComparedEffects;
@@ -17,17 +18,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Plans the systematic runs of a guided search. Each has as many of the most urgent open [Trial]s
 /// as fit into chaos, one episode for each.
 public final class EpisodePlanner {
-    /// An optimistic estimate; the episodes that do not fit are planned again.
+    /// An optimistic estimate, which sizes a run. Chaos is prolonged if the episodes take longer.
     private static final Duration RECOVERY_TIME = Duration.ofMillis(500);
 
     private static final int MAX_EPISODES = 32;
@@ -35,8 +34,8 @@ public final class EpisodePlanner {
     /// An episode that compares effects takes at least two runs of each test.
     private static final int MAX_COMPARED_EPISODES = 16;
 
-    /// Each of these kills costs a start of its program.
-    private static final int MAX_FIRST_START_KILLS = 8;
+    /// Each may cost a start of its program.
+    private static final int MAX_FIRST_START_FAULTS = 8;
 
     /// At a write, these faults find the most: they repeat it, interrupt its caller, or lose it.
     private static final List<Action> BEST_AT_WRITES =
@@ -45,6 +44,9 @@ public final class EpisodePlanner {
                     Action.KILL_CALLER,
                     Action.LOSE_REQUEST,
                     Action.KILL_CONSUMER);
+
+    /// A call of a recovery is lost this often, because a client opens several connections.
+    private static final int CONNECTIONS = 3;
 
     private static final int MAX_MISSES = 3;
     private static final int MAX_UNDECIDED = 5;
@@ -63,7 +65,7 @@ public final class EpisodePlanner {
     /// The open attempts that no run of this round has taken, the most urgent first.
     private final Deque<Candidate> queue = new ArrayDeque<>();
 
-    /// The same for the kills at the first start.
+    /// The same for the faults at the first start.
     private final Deque<Trial> firstStartQueue = new ArrayDeque<>();
 
     /// The same for the long errors.
@@ -112,13 +114,11 @@ public final class EpisodePlanner {
         OTHER_CALL
     }
 
-    /// What is left of a search, if all further trials take effect and no new calls appear.
+    /// What is left of a search, if no new calls appear.
     ///
     /// @param trials the faults at calls that it has yet to try, and can
-    /// @param runs how many runs that takes
-    /// @param otherRuns how many of these have more urgent or random faults instead
     /// @param briefErrors the calls at which errors have held, but only brief ones
-    public record Remainder(int trials, int runs, int otherRuns, int briefErrors) {}
+    public record Remainder(int trials, int briefErrors) {}
 
     /// @param baselineCalls those of the run without faults
     public EpisodePlanner(Scenario scenario, List<SeenCall> baselineCalls) {
@@ -131,14 +131,13 @@ public final class EpisodePlanner {
         faults = coverage.faults();
     }
 
-    /// @param position the number of runs so far
-    public static Remainder remainderOf(CallCoverage coverage, int position) {
+    public static Remainder remainderOf(CallCoverage coverage) {
         var planner = new EpisodePlanner(coverage);
         planner.beginRound();
         var services = planner.scenario.system().serviceNames();
         UnaryOperator<Trial> betweenPrograms =
                 it -> new Trial(it.action(), it.route().between(services));
-        var untried =
+        long trials =
                 Stream.concat(
                                 planner.queue.stream().map(Candidate::trial),
                                 planner.firstStartQueue.stream())
@@ -146,25 +145,10 @@ public final class EpisodePlanner {
                         .filter(it -> coverage.tallyOf(it).status() == Status.NOT_TRIED)
                         .map(betweenPrograms)
                         .filter(coverage::hasUntriedCell)
-                        .collect(Collectors.toCollection(HashSet::new)); // only counted
-        int trials =
-                (int)
-                        untried.stream()
-                                .map(it -> new Trial(coverage.columnOf(it), it.route()))
-                                .distinct()
-                                .count();
-        int briefErrors = planner.longErrorsQueue.size();
-        int runs = 0;
-        int otherRuns = 0;
-        while (!untried.isEmpty()) {
-            int before = untried.size();
-            for (var candidate : planner.takeRun(position + runs)) {
-                untried.remove(betweenPrograms.apply(candidate.trial));
-            }
-            runs++;
-            otherRuns += untried.size() == before ? 1 : 0;
-        }
-        return new Remainder(trials, runs, otherRuns, briefErrors);
+                        .map(it -> new Trial(coverage.columnOf(it), it.route()))
+                        .distinct()
+                        .count();
+        return new Remainder((int) trials, planner.longErrorsQueue.size());
     }
 
     public void record(long seed, EpisodeResults results) {
@@ -209,7 +193,9 @@ public final class EpisodePlanner {
                         new Candidate(
                                 prelude,
                                 new Trial(trial.action(), site.route()),
-                                rankOf(site, doServicesWrite)
+                                (breaksReconnection(prelude, trial, site)
+                                                ? 0
+                                                : rankOf(site, doServicesWrite))
                                         + Math.min(attempt - tally.bystanders(), 2),
                                 attempt,
                                 position,
@@ -276,15 +262,15 @@ public final class EpisodePlanner {
         return sorted;
     }
 
-    /// Committed writes come first.
+    /// One kind of fault after another, and committed writes first.
     private void queueFirstStartTrials() {
         firstStartQueue.clear();
         coverage.firstStartTrials().stream()
                 .filter(this::isOpen)
-                .map(this::nextSiteOf)
-                .sorted(Comparator.comparing(it -> it.access() != Access.WRITE))
-                .forEach(it ->
-                        firstStartQueue.add(new Trial(Action.KILL_AT_FIRST_START, it.route())));
+                .sorted(
+                        Comparator.comparing(Trial::action)
+                                .thenComparing(it -> nextSiteOf(it).access() != Access.WRITE))
+                .forEach(it -> firstStartQueue.add(new Trial(it.action(), nextSiteOf(it).route())));
     }
 
     private SeenCall nextSiteOf(Trial trial) {
@@ -328,6 +314,13 @@ public final class EpisodePlanner {
                 : Math.min(REPEATS, sites.size());
     }
 
+    /// Libraries are rarely tested with a connection that fails again while they open it.
+    private boolean breaksReconnection(Optional<Trial> prelude, Trial trial, SeenCall call) {
+        return trial.action() == Action.LOSE_REQUEST
+                && coverage.originOf(call) == CallOrigin.DRIVER
+                && prelude.equals(Optional.of(Trial.restartOf(call.route().to())));
+    }
+
     /// @param doServicesWrite if not, the writes of the clients are the best that there is
     private int rankOf(SeenCall call, boolean doServicesWrite) {
         var origin = coverage.originOf(call);
@@ -359,6 +352,11 @@ public final class EpisodePlanner {
                         .forEach(it ->
                                 generated.add(
                                         faults.plan(it, coverage.messageOf(it.route()), number)));
+                if (candidate.prelude.isPresent() && candidate.trial.action().losesCall()) {
+                    generated.add(
+                            RecordCopier.in(
+                                    generated.removeLast(), "times", Optional.of(CONNECTIONS)));
+                }
             }
         }
         if (batch.stream()
@@ -377,7 +375,10 @@ public final class EpisodePlanner {
     private List<Candidate> takeRun(int position) {
         if (!firstStartQueue.isEmpty() && isForFirstStart(position)) {
             var batch = new ArrayList<Candidate>();
-            while (!firstStartQueue.isEmpty() && batch.size() < MAX_FIRST_START_KILLS) {
+            var action = firstStartQueue.element().action();
+            while (!firstStartQueue.isEmpty()
+                    && firstStartQueue.element().action() == action
+                    && batch.size() < MAX_FIRST_START_FAULTS) {
                 batch.add(Candidate.unranked(firstStartQueue.remove()));
             }
             return batch;
@@ -392,9 +393,7 @@ public final class EpisodePlanner {
     /// The first start gets runs of its own, because a fault in the warm-up leaves the checks of
     /// later episodes without a baseline. It waits for the best writes, but not for long.
     private boolean isForFirstStart(int position) {
-        return areWritesOpen()
-                ? position % 4 == 0 && position > 0
-                : position % 4 == 2 || position % 8 == 4;
+        return areWritesOpen() ? position % 4 == 0 && position > 0 : position % 4 == 2;
     }
 
     private boolean areWritesOpen() {
@@ -412,8 +411,9 @@ public final class EpisodePlanner {
         };
     }
 
-    /// Restarts come first in a run, so that they do not repair the damage of the other faults.
-    /// Unlikely calls come last and get no time, so that no episode waits for them.
+    /// Lost calls come first in a run, because they are the cheapest and find the most. Restarts
+    /// follow, so that they do not repair the damage of the remaining faults. Unlikely calls come
+    /// last and get no time, so that no episode waits for them.
     private List<Candidate> takeBatch() {
         var batch = new ArrayList<Candidate>();
         var left = scenario.phases().chaos().minus(faults.baseline());
@@ -438,6 +438,8 @@ public final class EpisodePlanner {
         }
         batch.sort(
                 Comparator.comparing(Candidate::isUnlikely)
+                        .thenComparing(
+                                it -> !it.trials().allMatch(trial -> trial.action().losesCall()))
                         .thenComparing(
                                 it -> it.trials().noneMatch(trial -> trial.action().restarts())));
         return batch;

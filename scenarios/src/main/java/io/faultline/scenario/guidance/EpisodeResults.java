@@ -4,6 +4,7 @@ import io.faultline.model.history.BrokerMessage;
 import io.faultline.model.history.Insertion;
 import io.faultline.model.observation.CallObserved.Access;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,7 +21,8 @@ public record EpisodeResults(
     /// @param count how often it was sent during chaos
     /// @param isSteady whether it was sent during chaos before the first episode, and more often
     ///   than episodes explain
-    /// @param provoker otherwise the trial after which it was first sent
+    /// @param provoker otherwise the trial after which it was first sent. A restart of its callee
+    ///   goes first, because every connection is opened again after it
     /// @param atFirstStart its number according to [StartWrites]. Present if the run without faults
     ///   sent it as part of a start, and in a run that struck the first start
     /// @param startContent that of these writes
@@ -61,7 +63,11 @@ public record EpisodeResults(
                     later.access == Access.WRITE ? later.access : access,
                     (int) Math.min(Integer.MAX_VALUE, (long) count + later.count),
                     steady,
-                    provoker.or(later::provoker).filter(_ -> !steady),
+                    Stream.concat(provoker.stream(), later.provoker.stream())
+                            .min(
+                                    Comparator.comparing(
+                                            it -> !it.equals(Trial.restartOf(route.to()))))
+                            .filter(_ -> !steady),
                     sum(atFirstStart, later.atFirstStart),
                     Stream.concat(startContent.stream(), later.startContent.stream())
                             .reduce(StartContent::plus),

@@ -117,7 +117,7 @@ final class FirstStartCheck {
 
     private boolean isHeldKillAt(Route route, Attempt attempt) {
         return attempt.outcome() == Outcome.HELD
-                && attempt.trial().action() == Trial.Action.KILL_AT_FIRST_START
+                && attempt.trial().action().isAtFirstStart()
                 && attempt.trial().route().between(services).equals(route);
     }
 

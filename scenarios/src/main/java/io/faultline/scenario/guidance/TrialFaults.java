@@ -112,8 +112,7 @@ final class TrialFaults {
                                     && !clientHosts.contains(trial.route().from())
                             ? firstAllowed(either, errorReply(trial, from, to, call))
                             : Optional.empty();
-            case KILL_CALLER, KILL_AT_FIRST_START ->
-                    firstAllowed(from, new Kill(from), new Crash(List.of(), from));
+            case KILL_CALLER -> firstAllowed(from, new Kill(from), new Crash(List.of(), from));
             case KILL_CONSUMER ->
                     message.flatMap(it -> consumerOf(it, from, to))
                             .flatMap(
@@ -122,6 +121,7 @@ final class TrialFaults {
                     firstAllowed(either, new DelayedRequest(from, to, call))
                             .or(() -> firstAllowed(to, new Pause(to)));
             case CRASH_CALLEE -> firstAllowed(to, new Crash(List.of(), to));
+            default -> faultOf(trial.inChaos(), message);
         };
     }
 
@@ -219,7 +219,7 @@ final class TrialFaults {
 
     /// It has no `episode`, because episodes wait for a working system.
     PlannedFault planAtFirstStart(Trial trial) {
-        var inChaos = plan(trial, Optional.empty(), 1);
+        var inChaos = plan(trial.inChaos(), Optional.empty(), 1);
         return new PlannedFault(
                 RecordCopier.in((After) inChaos.schedule(), "includeWarmup", Optional.of(true)),
                 inChaos.length(),

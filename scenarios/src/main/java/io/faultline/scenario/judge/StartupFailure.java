@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 /// @param errorOutput the error and the last line that the program printed, without stack frames
 public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
 
+    private static final String CAUSE_PREFIX = "Caused by: ";
+
     /// The first unexpected start-up failure.
     public static Optional<StartupFailure> in(Scenario scenario, History history) {
 
@@ -106,8 +108,20 @@ public record StartupFailure(Trace.Entry exit, List<String> errorOutput) {
             causes.read(entry);
         }
         var cause = causes.causeOf(exit);
+        // A framework wraps the cause in exceptions with long messages.
+        var innermost =
+                lastException(trace, exit.actor()::equals, exit.index())
+                        .filter(it -> it.startsWith(CAUSE_PREFIX))
+                        .map(it -> it.substring(CAUSE_PREFIX.length()));
         return new StartupFailure(
-                exit, Stream.concat(cause.error().stream(), cause.lastLine().stream()).toList());
+                exit,
+                Stream.concat(
+                                innermost.or(cause::error).stream(),
+                                cause
+                                        .lastLine()
+                                        .filter(it -> innermost.filter(it::endsWith).isEmpty())
+                                        .stream())
+                        .toList());
     }
 
     /// The innermost cause of the last exception that some hosts have printed before an index of

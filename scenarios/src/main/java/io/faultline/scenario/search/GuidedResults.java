@@ -89,14 +89,13 @@ public record GuidedResults(
         /// @param runs how many there have been
         GuidedResults results(long runs) {
             var rows = calls.map(CallCoverage::rows).orElse(List.of());
-            int position = (int) (runs % GuidedRounds.SEEDS_PER_CORPUS);
+
             return new GuidedResults(
                     coverageGrowth,
                     settingsBySeed,
                     new TrialTable(rows, effects),
                     Map.copyOf(struckCalls),
-                    calls.flatMap(
-                            it -> TriedShare.of(rows, EpisodePlanner.remainderOf(it, position))));
+                    calls.flatMap(it -> TriedShare.of(rows, runs, EpisodePlanner.remainderOf(it))));
         }
     }
 

@@ -2,6 +2,7 @@ package io.faultline.scenario.search;
 
 import io.faultline.model.Kind;
 import io.faultline.report.html.Html;
+import io.faultline.report.program.Excerpts;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.guidance.CallCoverage.Cell;
@@ -26,6 +27,7 @@ public record TrialTable(List<Row> rows, Optional<EffectCoverage> effects) {
     private static final int MAX_TERMINAL_ROWS = 20;
     private static final int MAX_TERMINAL_STALLS = 3;
     private static final int COLUMN_WIDTH = 14;
+    private static final int MAX_NAME_LENGTH = 60;
 
     private List<Row> calls() {
         return rows.stream().filter(it -> !it.call().isEmpty()).toList();
@@ -60,7 +62,8 @@ public record TrialTable(List<Row> rows, Optional<EffectCoverage> effects) {
         var trial =
                 cell.fault() == Action.RESTART
                         ? "the restart of " + row.to()
-                        : "'%s' at %s's %s".formatted(label(cell.fault()), row.from(), row.call());
+                        : "'%s' at %s's %s"
+                                .formatted(label(cell.fault()), row.from(), shortName(row));
         return cell.stall()
                 .map(it -> "seed %s, after %s: %s".formatted(cell.seed().orElseThrow(), trial, it))
                 .map(Printable::sanitize);
@@ -120,6 +123,17 @@ public record TrialTable(List<Row> rows, Optional<EffectCoverage> effects) {
         return Quantity.count(folded().size(), "call") + " of drivers and of start-up";
     }
 
+    /// Long statements often begin alike, so a hash of the rest tells them apart.
+    private static String shortName(Row row) {
+        var name = row.call();
+        return name.length() <= MAX_NAME_LENGTH
+                ? name
+                : "%s #%04x"
+                        .formatted(
+                                Excerpts.truncateAtWord(name, MAX_NAME_LENGTH - " #0000".length()),
+                                name.hashCode() & 0xffff);
+    }
+
     private static String suffixOf(Row row) {
         return row.origin() == CallOrigin.FIRST_START ? " (first start)" : "";
     }
@@ -149,7 +163,7 @@ public record TrialTable(List<Row> rows, Optional<EffectCoverage> effects) {
             lines.add("restarts       " + restarts());
         }
         if (!firstStart().isEmpty()) {
-            lines.add("first start    kills at its writes: " + firstStart());
+            lines.add("first start    faults at its writes: " + firstStart());
         }
         stalls().stream()
                 .limit(MAX_TERMINAL_STALLS)
@@ -167,7 +181,8 @@ public record TrialTable(List<Row> rows, Optional<EffectCoverage> effects) {
         for (var row : byUrgency().stream().limit(MAX_TERMINAL_ROWS).toList()) {
             var cells =
                     columns(fault -> cellOf(row, fault).map(TrialTable::terminalLabel).orElse("-"));
-            var call = "%s → %s: %s".formatted(row.from(), row.to(), row.call() + suffixOf(row));
+            var call =
+                    "%s → %s: %s".formatted(row.from(), row.to(), shortName(row) + suffixOf(row));
             lines.add(cells + Printable.sanitize(call));
         }
         var omitted = new ArrayList<String>();
@@ -202,7 +217,7 @@ public record TrialTable(List<Row> rows, Optional<EffectCoverage> effects) {
             html.write("<p>Restarts: %s.</p>", restarts());
         }
         if (!firstStart().isEmpty()) {
-            html.write("<p>Kills at the writes of the first start: %s.</p>", firstStart());
+            html.write("<p>Faults at the writes of the first start: %s.</p>", firstStart());
         }
         stalls().forEach(it -> html.write("<p>Stalled in %s.</p>", it));
         effects.ifPresent(it -> html.write("<p>Effects: %s.</p>", it.describe()));
@@ -237,8 +252,17 @@ public record TrialTable(List<Row> rows, Optional<EffectCoverage> effects) {
                                 .toArray(String[]::new))
                 .writeRows(row -> {
                     html.write(
-                            "<td>%s → %s</td><td><code>%s</code>%s</td>",
-                            row.from(), row.to(), Printable.sanitize(row.call()), suffixOf(row));
+                            "<td>%s → %s</td><td><code>%s</code>%s",
+                            row.from(),
+                            row.to(),
+                            Printable.sanitize(shortName(row)),
+                            suffixOf(row));
+                    if (row.call().length() > MAX_NAME_LENGTH) {
+                        html.write(
+                                "<details><summary>Whole name</summary><code>%s</code></details>",
+                                Printable.sanitize(row.call()));
+                    }
+                    html.appendRaw("</td>");
                     Action.atCalls()
                             .forEach(fault ->
                                     html.appendCell(() ->

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// How many of the faults at calls a search has tried, and what the rest would take.
-public record TriedShare(long tried, long total, Remainder remainder) {
+public record TriedShare(long tried, long total, long runs, Remainder remainder) {
     /// Empty if there is no fault at a call.
-    static Optional<TriedShare> of(List<Row> rows, Remainder remainder) {
+    static Optional<TriedShare> of(List<Row> rows, long runs, Remainder remainder) {
         var cells =
                 rows.stream()
                         .filter(it -> !it.call().isEmpty())
@@ -21,7 +21,7 @@ public record TriedShare(long tried, long total, Remainder remainder) {
         long tried = cells.stream().filter(it -> it.status() != Status.NOT_TRIED).count();
         return cells.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new TriedShare(tried, cells.size(), remainder));
+                : Optional.of(new TriedShare(tried, cells.size(), runs, remainder));
     }
 
     /// Whether more seeds would try more.
@@ -44,14 +44,15 @@ public record TriedShare(long tried, long total, Remainder remainder) {
         long unreachable = total - tried - remainder.trials();
         if (isOpen()) {
             var rest = unreachable > 0 ? Quantity.count(remainder.trials()) + " more" : "the rest";
-            var seeds = Quantity.count(remainder.runs(), "more seed");
-            var others =
-                    remainder.otherRuns() > 0
-                            ? ", "
-                                    + Quantity.count(remainder.otherRuns())
-                                    + " of them for other faults"
-                            : "";
-            parts.add("%s would take at least %s%s".formatted(rest, seeds, others));
+            parts.add(
+                    tried == 0
+                            ? rest + " need more seeds"
+                            : "at this rate, %s would take about %s"
+                                    .formatted(
+                                            rest,
+                                            Quantity.count(
+                                                    Math.ceilDiv(remainder.trials() * runs, tried),
+                                                    "more seed")));
         }
         if (unreachable > 0) {
             parts.add(

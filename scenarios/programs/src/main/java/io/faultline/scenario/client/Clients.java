@@ -42,6 +42,10 @@ public record Clients(
                             + " after it has acknowledged them")
                 Optional<Duration> settleWithin,
         @Setting(
+                        "after how long a job queue hands out a job again whose worker has not"
+                                + " finished it; a run with faults waits for that; default: none")
+                Optional<Duration> lease,
+        @Setting(
                         "the programs that are clients, such as a Compose service with tests; each"
                                 + " must pass before the faults, is repeated during them, and must"
                                 + " pass again; default: none")

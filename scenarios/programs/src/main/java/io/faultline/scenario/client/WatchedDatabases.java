@@ -112,6 +112,7 @@ public record WatchedDatabases(
     private Optional<ServiceKind> kindOf(NodeId host) {
         var settings = servers.programs().apply(host.name());
         return settings.service()
+                .map(ServiceKind::protocol)
                 .or(() -> settings.image().flatMap(it -> it.impliedServiceKind()))
                 .filter(_ ->
                         !clients.hosts().contains(host.name())

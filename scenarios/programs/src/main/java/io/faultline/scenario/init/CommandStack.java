@@ -215,7 +215,7 @@ public final class CommandStack implements Stack {
         program.values().removeIf(it -> Map.of().equals(it) || List.of().equals(it));
         var programs = ScenarioDraft.mapOf(name, program);
         for (var service : services) {
-            var settings = ScenarioDraft.mapOf("service", service.kind());
+            var settings = ScenarioDraft.serviceSettings(service.kind(), Optional.empty());
             var names =
                     servicesByAlias.keySet().stream()
                             .filter(it -> servicesByAlias.get(it).equals(service))

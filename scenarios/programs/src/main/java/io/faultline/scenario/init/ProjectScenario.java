@@ -298,17 +298,12 @@ public final class ProjectScenario extends ScenarioDraft {
         }
         hostByService()
                 .forEach((service, host) -> {
-                    var settings = mapOf("service", service);
-                    compose.serviceOfKind(service)
-                            .map(ComposeFile.Service::initScripts)
-                            .filter(it -> it.size() == 1 && service != ServiceKind.MONGODB)
-                            .ifPresent(scripts ->
-                                    settings.put(
-                                            "server",
-                                            mapOf(
-                                                    "init",
-                                                    pathRelativeToScenario(scripts.getFirst()))));
-                    all.put(host, settings);
+                    var script =
+                            compose.serviceOfKind(service)
+                                    .map(ComposeFile.Service::initScripts)
+                                    .filter(it -> it.size() == 1 && service != ServiceKind.MONGODB)
+                                    .map(it -> pathRelativeToScenario(it.getFirst()));
+                    all.put(host, serviceSettings(service, script));
                 });
         return mapOf("programs", all);
     }

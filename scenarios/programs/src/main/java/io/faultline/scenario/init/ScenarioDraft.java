@@ -4,6 +4,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.format.Unbinder;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.YamlWriter;
+import io.faultline.scenario.program.ServerFinder;
 import io.faultline.scenario.service.ServiceKind;
 
 import java.nio.file.Path;
@@ -69,6 +70,15 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
     /// What is broken in the system even if a trial has passed, one line each.
     List<String> defects(DraftRun trial) {
         return List.of();
+    }
+
+    /// The settings of a service, with the version that the trial runs, so that every machine tests
+    /// the same.
+    static Map<String, Object> serviceSettings(ServiceKind kind, Optional<String> initScript) {
+        var server = mapOf();
+        ServerFinder.defaultVersion(kind).ifPresent(it -> server.put("version", it));
+        initScript.ifPresent(it -> server.put("init", it));
+        return server.isEmpty() ? mapOf("service", kind) : mapOf("service", kind, "server", server);
     }
 
     /// The part of the scenario before its clients.

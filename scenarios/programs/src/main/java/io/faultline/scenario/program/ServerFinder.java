@@ -62,6 +62,26 @@ public final class ServerFinder {
                                 : "not installed; " + installationAdvice(origin));
     }
 
+    /// The value of `server.version` that names what a service runs on this machine by default;
+    /// empty if it has no server here.
+    public static Optional<String> defaultVersion(ServiceKind kind) {
+        if (kind.nativeServer().isEmpty()) {
+            return Optional.of(kind.javaRelease(ServerSettings.DEFAULT));
+        }
+        var origin = kind.nativeServer().get().installationSource();
+        var installed = new ServerFinder(_ -> {}).installedServers(origin).findFirst();
+        if (installed.isEmpty()) {
+            return origin.condaPackage().map(ServiceKind::defaultVersionOf);
+        }
+        // The version of a Valkey that stands in for Redis is no version of Redis.
+        return installed
+                .filter(it -> it.product().equals(origin.preferredProduct()))
+                .map(it ->
+                        Stream.of(it.version().split("\\."))
+                                .limit(kind == ServiceKind.POSTGRES ? 1 : 2)
+                                .collect(Collectors.joining(".")));
+    }
+
     /// @throws IllegalArgumentException if no matching server is installed or can be installed
     ServerInstallation find(NativeServer.Origin origin, ServerSettings settings) {
         var version = settings.version().map(Literal::text);

@@ -99,7 +99,7 @@ public record ContainerServer(
                                     new Account(it, firstSetVariable("MONGO_INITDB_ROOT_PASSWORD")))
                             .stream()
                             .toList();
-            case REDIS -> List.of(new Account("default", redisPasswordOption()));
+            case REDIS, VALKEY -> List.of(new Account("default", redisPasswordOption()));
             case KAFKA, ZOOKEEPER, ETCD -> List.of();
         };
     }

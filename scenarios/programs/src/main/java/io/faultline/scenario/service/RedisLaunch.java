@@ -23,8 +23,12 @@ final class RedisLaunch extends NativeServer {
 
     private static final String SENTINEL_MONITOR_SETTING = SENTINEL_PREFIX + "monitor";
 
-    RedisLaunch() {
-        super(
+    private RedisLaunch(Origin origin) {
+        super(origin);
+    }
+
+    static RedisLaunch ofRedis() {
+        return new RedisLaunch(
                 new Origin(
                         List.of(
                                 Map.entry("redis-server", "Redis"),
@@ -32,6 +36,15 @@ final class RedisLaunch extends NativeServer {
                         List.of(),
                         Optional.of("redis-server"),
                         Optional.of("redis-server")));
+    }
+
+    static RedisLaunch ofValkey() {
+        return new RedisLaunch(
+                new Origin(
+                        List.of(Map.entry("valkey-server", "Valkey")),
+                        List.of(),
+                        Optional.of("valkey-server"),
+                        Optional.of("valkey-server")));
     }
 
     @Override

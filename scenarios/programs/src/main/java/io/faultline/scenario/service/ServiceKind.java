@@ -17,8 +17,10 @@ import java.util.Properties;
 public enum ServiceKind {
     /// PostgreSQL.
     POSTGRES(5432),
-    /// Redis or Valkey.
+    /// Redis, or Valkey if only that is installed.
     REDIS(6379),
+    /// Valkey.
+    VALKEY(6379),
     /// Apache Kafka in KRaft mode; every broker is also a controller.
     KAFKA(9092),
     /// Apache ZooKeeper.
@@ -45,12 +47,18 @@ public enum ServiceKind {
         return port;
     }
 
+    /// The kind whose clients can talk to it.
+    public ServiceKind protocol() {
+        return this == VALKEY ? REDIS : this;
+    }
+
     /// The real server, if it is a Linux program instead of a Java one.
     public Optional<NativeServer> nativeServer() {
         return Optional.ofNullable(
                 switch (this) {
                     case POSTGRES -> new PostgresLaunch();
-                    case REDIS -> new RedisLaunch();
+                    case REDIS -> RedisLaunch.ofRedis();
+                    case VALKEY -> RedisLaunch.ofValkey();
                     case MARIADB -> new MariaDbLaunch();
                     case MONGODB -> new MongoDbLaunch();
                     case ETCD -> new EtcdLaunch();
@@ -90,7 +98,7 @@ public enum ServiceKind {
     public List<String> mavenLibraries(ServerSettings settings) {
         var logger = "org.slf4j:slf4j-simple:" + defaultVersionOf("slf4j");
         return switch (this) {
-            case POSTGRES, REDIS, MARIADB, MONGODB, ETCD -> List.of();
+            case POSTGRES, REDIS, VALKEY, MARIADB, MONGODB, ETCD -> List.of();
             case KAFKA -> List.of(logger, "org.apache.kafka:kafka_2.13:" + javaRelease(settings));
             case ZOOKEEPER ->
                     List.of(
@@ -122,7 +130,7 @@ public enum ServiceKind {
             case POSTGRES -> Optional.of("org.postgresql:postgresql:" + defaultVersionOf("pgjdbc"));
             case MARIADB ->
                     Optional.of(mavenCoordinates("org.mariadb.jdbc", "mariadb-java-client"));
-            case REDIS, KAFKA, ZOOKEEPER, MONGODB, ETCD -> Optional.empty();
+            case REDIS, VALKEY, KAFKA, ZOOKEEPER, MONGODB, ETCD -> Optional.empty();
         };
     }
 
@@ -144,7 +152,7 @@ public enum ServiceKind {
             String host, List<String> hosts, Map<String, String> overrides) {
 
         return switch (this) {
-            case POSTGRES, REDIS, MARIADB, MONGODB, ETCD ->
+            case POSTGRES, REDIS, VALKEY, MARIADB, MONGODB, ETCD ->
                     throw new IllegalStateException(this + " is no Java program");
             case KAFKA -> KafkaLaunch.of(host, hosts, port, overrides);
             case ZOOKEEPER -> ZooKeeperLaunch.of(host, hosts, port, overrides);
@@ -176,7 +184,8 @@ public enum ServiceKind {
         return group + ":" + artifact + ":" + defaultVersionOf(artifact);
     }
 
-    private static String defaultVersionOf(String name) {
+    /// @param name of a library, or of a package of conda-forge
+    public static String defaultVersionOf(String name) {
         try (var in = ServiceKind.class.getResourceAsStream("versions.properties")) {
             var versions = new Properties();
             versions.load(

@@ -107,16 +107,13 @@ class TrialTableTest {
     }
 
     @Test
-    void theEstimateLeavesOutTheCallsThatNoSeedCanStrike() {
+    void theEstimateFollowsTheObservedRateAndLeavesOutTheCallsThatNoSeedCanStrike() {
         addCalls(killAt("BEGIN", Outcome.HELD));
-        var share = TriedShare.of(coverage.rows(), EpisodePlanner.remainderOf(coverage, 0));
+        var share = TriedShare.of(coverage.rows(), 7, EpisodePlanner.remainderOf(coverage));
         assertThat(share.orElseThrow().describeWithRest())
                 .isEqualTo(
-                        "1 of 3 faults at calls tried; 1 more would take at least 1 more seed; for"
-                                + " 1, the call did not come during chaos");
-        share = TriedShare.of(coverage.rows(), EpisodePlanner.remainderOf(coverage, 5));
-        assertThat(share.orElseThrow().describeWithRest())
-                .contains("at least 2 more seeds, 1 of them for other faults");
+                        "1 of 3 faults at calls tried; at this rate, 1 more would take about 7 more"
+                                + " seeds; for 1, the call did not come during chaos");
     }
 
     private List<Cell> cellsAfter(BrokerMessage.Role role, Trial.Action action, Outcome outcome) {
@@ -144,7 +141,7 @@ class TrialTableTest {
         assertThat(cellsAfter(role, Trial.Action.KILL_CALLER, Outcome.HELD))
                 .map(Cell::status)
                 .containsExactly(Status.NOT_TRIED);
-        assertThat(EpisodePlanner.remainderOf(coverage, 0).trials()).isOne();
+        assertThat(EpisodePlanner.remainderOf(coverage).trials()).isOne();
         assertThat(cellsAfter(role, Trial.Action.KILL_CONSUMER, second))
                 .map(Cell::status)
                 .containsExactly(status);
@@ -182,7 +179,7 @@ class TrialTableTest {
         var calls = List.of(new SeenCall(route, Access.READ, 9, true, Optional.empty()));
         var brief = new Attempt(new Trial(Trial.Action.ERROR_BEFORE, route), Outcome.HELD);
         coverage.add(1, new EpisodeResults(calls, List.of(brief), List.of(), Optional.empty()));
-        var share = TriedShare.of(coverage.rows(), EpisodePlanner.remainderOf(coverage, 1));
+        var share = TriedShare.of(coverage.rows(), 1, EpisodePlanner.remainderOf(coverage));
         assertThat(share.orElseThrow().describeWithRest())
                 .endsWith("at 1 call, 'error before' has only been brief");
 

@@ -156,7 +156,7 @@ public final class CallReader {
             var argument = words.length > 1 ? words[1].toUpperCase(Locale.ROOT) : "";
             boolean isTruncated = request.text().length() >= ServedRequest.MAX_TEXT_BYTES;
             return transaction.classify(
-                    verb,
+                    RedisCommands.nameOf(verb, request.text()),
                     request.text(),
                     List.of(RedisCommands.classify(verb, argument, isTruncated)));
         }

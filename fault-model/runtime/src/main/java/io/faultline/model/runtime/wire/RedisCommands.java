@@ -1,7 +1,9 @@
 package io.faultline.model.runtime.wire;
 
+import io.faultline.model.observation.CallObserved;
 import io.faultline.model.runtime.wire.Statement.Action;
 
+import java.util.Locale;
 import java.util.Set;
 
 /// Classifies the commands of Redis. An unknown command counts as a write.
@@ -46,10 +48,30 @@ final class RedisCommands {
     /// Those that write any number of keys.
     private static final Set<String> BULK_WRITES = Set.of("MSET", "MSETNX", "DEL", "UNLINK");
 
+    private static final int HASH_LENGTH = 8;
+
     private RedisCommands() {}
 
     private static Set<String> words(String text) {
         return Set.of(text.split("\\s"));
+    }
+
+    /// The command, and for a script its function or the beginning of its hash. A client sends a
+    /// script as `EVAL` once and as `EVALSHA` from then on, so both have one name.
+    ///
+    /// @param text begins with the command, and has a hash in place of the source of a script
+    static String nameOf(String command, String text) {
+        var words = text.split(" ", 3);
+        if (!CallObserved.isScript(command) || words.length < 2) {
+            return command;
+        }
+        if (command.startsWith("FCALL")) {
+            return command + " " + words[1];
+        }
+        return command.replace("SHA", "")
+                + " "
+                + words[1].substring(0, Math.min(HASH_LENGTH, words[1].length()))
+                        .toLowerCase(Locale.ROOT);
     }
 
     /// Both words are in upper case.

@@ -1,6 +1,7 @@
 package io.faultline.model.runtime.wire;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.function.Consumer;
 
 /// Reads the commands of Redis, which may be pipelined or inline.
@@ -32,7 +33,10 @@ final class RespReader implements RequestReader {
     }
 
     private void reportCommand(RespValues.Value command) {
-        var text = String.join(" ", command.words());
+        var words = new ArrayList<>(command.words());
+        // The source would also displace the arguments.
+        parser.scriptHash().ifPresent(it -> words.set(1, it));
+        var text = String.join(" ", words);
         onRequest.accept(
                 ServedRequest.ofRedisCommand(
                         text.substring(0, Math.min(text.length(), ServedRequest.MAX_TEXT_BYTES))));

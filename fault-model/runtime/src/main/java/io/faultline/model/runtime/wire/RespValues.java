@@ -2,8 +2,12 @@ package io.faultline.model.runtime.wire;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Splits one direction of a Redis connection into the top-level values of RESP 2 or 3, each
@@ -25,6 +29,12 @@ public final class RespValues {
 
     /// Of the current bulk string, including its line ending.
     private long remainingBulkBytes;
+
+    /// Whether the next word is the source of a script.
+    private boolean isEval;
+
+    private MessageDigest script;
+    private String scriptHash;
 
     /// @param type its first byte, such as `-` for an error
     public record Value(char type, List<String> words) {}
@@ -54,6 +64,13 @@ public final class RespValues {
 
     private void readBulkStringByte(byte next) {
         remainingBulkBytes--;
+
+        if (isEval && remainingBulkBytes >= CRLF_LENGTH) {
+            script.update(next);
+        }
+        if (isEval && remainingBulkBytes == 0) {
+            scriptHash = HexFormat.of().formatHex(script.digest());
+        }
         if (remainingBulkBytes >= CRLF_LENGTH && textBuffer.size() < MAX_STRING_BYTES) {
             textBuffer.write(next);
         } else if (remainingBulkBytes == 0) {
@@ -89,9 +106,31 @@ public final class RespValues {
 
     private void finishElement(List<String> more) {
         more.stream().limit(MAX_WORDS - words.size()).forEach(words::add);
+        isEval =
+                words.size() == 1
+                        && ("EVAL".equalsIgnoreCase(words.getFirst())
+                                || "EVAL_RO".equalsIgnoreCase(words.getFirst()));
+        if (isEval && script == null) {
+            script = sha1();
+        }
         if (remainingElements == 0) {
             onValue.accept(new Value(type, List.copyOf(words)));
             words.clear();
+            isEval = false;
+            scriptHash = null;
+        }
+    }
+
+    /// While an `EVAL` is reported, the hash by which Redis knows its script.
+    Optional<String> scriptHash() {
+        return Optional.ofNullable(scriptHash);
+    }
+
+    private static MessageDigest sha1() {
+        try {
+            return MessageDigest.getInstance("SHA-1");
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-1", e);
         }
     }
 }

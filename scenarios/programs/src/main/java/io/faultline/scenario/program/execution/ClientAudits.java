@@ -76,6 +76,11 @@ final class ClientAudits {
             }
 
             @Override
+            public boolean findsMissingWrites() {
+                return !directories.isEmpty() && forbidden.contains(SetAudit.Damage.LOSS);
+            }
+
+            @Override
             public boolean hasPassed() {
                 return programs.hasPassed()
                         && directories.keySet().stream()

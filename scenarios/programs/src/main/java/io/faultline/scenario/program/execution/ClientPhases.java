@@ -11,6 +11,7 @@ import io.faultline.model.fault.Episodes;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.model.runtime.ClientPrograms;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.runtime.effect.EffectSettings;
@@ -24,8 +25,8 @@ import io.faultline.scenario.client.ClientServers;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.client.DeclaredClient;
 import io.faultline.scenario.definition.ActualPhases;
-import io.faultline.scenario.definition.ComparedEffects;
 import io.faultline.scenario.definition.NeededEvents;
+import io.faultline.scenario.definition.ProlongedChaos;
 import io.faultline.scenario.execution.AbortWatch;
 import io.faultline.scenario.execution.AbortWatch.Ended;
 import io.faultline.scenario.execution.PhaseDriver;
@@ -39,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -46,6 +48,8 @@ import java.util.function.Function;
 /// templates are ready, then schedules the faults, and notifies the clients of each new phase. All
 /// of this happens between events. Without either, the faults are scheduled immediately.
 final class ClientPhases extends PhaseDriver {
+    private static final Duration CHAOS_STEP = Duration.ofSeconds(1);
+
     private final List<Path> clientDirectories = new ArrayList<>();
     private final ClientPrograms programs;
     private final ClientAudits audits;
@@ -57,6 +61,7 @@ final class ClientPhases extends PhaseDriver {
     private Consumer<Scenario> faultScheduler = _ -> {};
     private RunPhase phase = RunPhase.WARMUP;
     private Optional<EffectPhases> effects = Optional.empty();
+    private Optional<Episodes> episodes = Optional.empty();
     private Outcome lastOutcome;
     private Optional<TemplatePhases> templates = Optional.empty();
 
@@ -175,13 +180,14 @@ final class ClientPhases extends PhaseDriver {
         }
 
         var services = scenario.system().serviceNames();
-        var phases = new ComparedEffects(scenario).withLongestChaos().phases();
+        var phases = new ProlongedChaos(scenario).withLongestChaos().phases();
         var episodes =
                 new Episodes(
                         phases.start(),
                         phases.at(phases.chaos()),
                         (one, other) -> services.apply(one).equals(services.apply(other)),
                         audits.answeredIn(RequestLog.of(world)));
+        this.episodes = Optional.of(episodes);
         effects.ifPresent(it ->
                 it.beginChaos(episodes, templates.filter(TemplatePhases::hasWorkload).isPresent()));
         return Optional.of(episodes);
@@ -208,7 +214,7 @@ final class ClientPhases extends PhaseDriver {
 
     private Outcome finishClients(Outcome planned, Function<SimTime, Outcome> advance) {
         var outcome = planned;
-        while ((extraQuiet.isPositive() || effects.isPresent())
+        while ((extraQuiet.isPositive() || episodes.isPresent())
                 && RunExtension.ranToEnd(outcome)
                 && outcome.clock().isBefore(endOfVerify())) {
             outcome = runUntil(endOfVerify(), advance);
@@ -331,20 +337,50 @@ final class ClientPhases extends PhaseDriver {
         return isActive;
     }
 
-    private boolean prolongChaos(EffectPhases comparison) {
+    /// Called at the end of chaos.
+    private boolean prolongChaos() {
+        var limits = new ProlongedChaos(planned);
+        if (episodes.isEmpty() || limits.maxExtraChaos().isZero()) {
+            return false;
+        }
         var chaos = scenario.phases().chaos();
-        if (!comparison.prolongChaos(chaos)) {
+        boolean needsTime =
+                effects.isPresent()
+                        ? effects.get().needsTime(chaos)
+                        : episodesNeedTime(limits.patience());
+        if (!needsTime
+                || chaos.minus(planned.phases().chaos()).compareTo(limits.maxExtraChaos()) >= 0) {
+            simulation.within(() -> {
+                effects.ifPresent(EffectPhases::endChaos);
+                episodes.get().endChaos();
+            });
             extension.checkHangsAt(endOfVerify());
             return false;
         }
         scenario =
-                new ActualPhases(
-                                scenario.phases().warmup(),
-                                chaos.plus(EffectPhases.STEP),
-                                extraQuiet)
+                new ActualPhases(scenario.phases().warmup(), chaos.plus(CHAOS_STEP), extraQuiet)
                         .applyTo(planned);
         nextPhaseAt = Optional.of(scenario.phases().parts().quiet());
         return true;
+    }
+
+    private boolean episodesNeedTime(Duration patience) {
+        var answer = new AtomicBoolean();
+        simulation.within(
+                () -> answer.set(episodes.orElseThrow().needsTime(simulation.now(), patience)));
+        return answer.get();
+    }
+
+    /// The quiet phase lasts until a stated lease has expired.
+    private void awaitLease() {
+        var wait =
+                new ProlongedChaos(planned)
+                        .leaseWait()
+                        .orElse(Duration.ZERO)
+                        .minus(scenario.phases().quiet());
+        if (wait.isPositive() && simulation.trace().has(FaultTookEffect.class)) {
+            extraQuiet = wait;
+        }
     }
 
     private boolean prolongQuiet() {
@@ -362,8 +398,11 @@ final class ClientPhases extends PhaseDriver {
             simulation.within(() -> faultScheduler.accept(scenario));
             templates.ifPresent(TemplatePhases::beginChaos);
         }
-        if (phase == RunPhase.CHAOS && effects.filter(this::prolongChaos).isPresent()) {
-            return;
+        if (phase == RunPhase.CHAOS) {
+            if (prolongChaos()) {
+                return;
+            }
+            awaitLease();
         }
         phase =
                 switch (phase) {

@@ -17,7 +17,6 @@ import java.util.Optional;
 
 /// Runs the comparison of effects during chaos, and prolongs chaos until its episodes are done.
 final class EffectPhases {
-    static final Duration STEP = Duration.ofSeconds(1);
 
     private final Scenario planned;
     private final Simulation simulation;
@@ -59,29 +58,19 @@ final class EffectPhases {
         comparison.begin(hasTestTemplates);
     }
 
-    /// Called at the end of chaos.
+    /// Whether chaos must go on.
     ///
     /// @param chaos its length so far
-    /// @return whether it must go on for another [#STEP]
-    boolean prolongChaos(Duration chaos) {
+    boolean needsTime(Duration chaos) {
         if (comparison.isLearning()) {
             chaosWithoutComparison = chaos.plus(planned.phases().chaos());
         }
-        boolean needsTime =
-                comparison.needsTime(episodes.hasWaiting())
-                        || episodes.hasFaultAfter(simulation.now())
-                        || episodes.hasWaiting() && chaos.compareTo(chaosWithoutComparison) < 0;
-        if (needsTime
-                && chaos.minus(planned.phases().chaos())
-                                .compareTo(new ComparedEffects(planned).maxExtraChaos())
-                        < 0) {
+        return comparison.needsTime(episodes.hasWaiting())
+                || episodes.hasFaultAfter(simulation.now())
+                || episodes.hasWaiting() && chaos.compareTo(chaosWithoutComparison) < 0;
+    }
 
-            return true;
-        }
-        simulation.within(() -> {
-            comparison.end();
-            episodes.endChaos();
-        });
-        return false;
+    void endChaos() {
+        comparison.end();
     }
 }

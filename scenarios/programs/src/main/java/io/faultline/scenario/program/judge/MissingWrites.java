@@ -2,6 +2,7 @@ package io.faultline.scenario.program.judge;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.FaultTookEffect;
@@ -11,6 +12,7 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
 import io.faultline.scenario.client.Clients;
@@ -118,31 +120,33 @@ final class MissingWrites {
         }
         var waited = Quantity.time(run.scenario().phases().verify());
         if (hasDeferredWrites() && lacksAllWritesSinceFaults(lacking)) {
-            return result.withFinding(
-                    result.finding()
-                            + "; the service is stuck: no write since the last fault has arrived in %s of final reads (clients.settleWithin extends them)"
-                                    .formatted(waited));
+            return stuck(
+                    result.withFinding(
+                            result.finding()
+                                    + "; the service is stuck: no write since the last fault has arrived in %s of final reads (clients.settleWithin extends them)"
+                                            .formatted(waited)));
         }
         int blocked = lacking.missingSuffix().size();
         if (hasDeferredWrites() && blocked > 1 && 2 * blocked > lacking.missingWrites().size()) {
             var stuck =
                     "the service is stuck: none of the last %s has arrived"
                             .formatted(Quantity.count(blocked, "write"));
-            return result.withFinding(
-                            "%s; %s in %s of final reads (clients.settleWithin extends them)%s"
-                                    .formatted(
-                                            result.finding(),
-                                            stuck,
-                                            waited,
-                                            cappedListHint(lacking)))
-                    .withSummary(stuck);
+            return stuck(
+                    result.withFinding(
+                                    "%s; %s in %s of final reads (clients.settleWithin extends them)%s"
+                                            .formatted(
+                                                    result.finding(),
+                                                    stuck,
+                                                    waited,
+                                                    cappedListHint(lacking)))
+                            .withSummary(stuck));
         }
         return result.withFinding(
                 result.finding()
                         + cappedListHint(lacking)
                         + (!hasDeferredWrites()
                                 ? ""
-                                : "; lost: still absent after %s of final reads (clients.settleWithin extends them)"
+                                : "; lost: still absent after %s of final reads (clients.settleWithin extends them; if a job queue retries later, state clients.lease)"
                                         .formatted(waited)));
     }
 
@@ -215,5 +219,12 @@ final class MissingWrites {
 
     private SimTime endTimeOf(ClientCall call) {
         return run.trace().get(call.endIndex().orElseThrow()).time();
+    }
+
+    /// Work that has stopped is a failure of liveness, unless other writes are duplicated.
+    private Judgement stuck(Judgement result) {
+        return hasDuplicates(result)
+                ? result
+                : RecordCopier.in(result, "concern", Concern.LIVENESS);
     }
 }

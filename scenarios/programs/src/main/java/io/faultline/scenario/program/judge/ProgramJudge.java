@@ -19,6 +19,7 @@ import io.faultline.report.verdict.Occurrence;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.definition.ClientSection;
 import io.faultline.scenario.definition.NeededEvents;
 import io.faultline.scenario.execution.SimulationOutput;
 import io.faultline.scenario.judge.ClientTest;
@@ -147,8 +148,16 @@ public final class ProgramJudge extends HostJudge {
         for (var struck : StruckCall.in(run.trace(), run.timeline())) {
             faultsEnd = Math.max(faultsEnd, struck.entry().time().nanos());
         }
+        // A stated lease replaces the guess, and a search has no time for a long one.
+        boolean awaitsGuesses =
+                run.scenario().clients().flatMap(ClientSection::lease).isEmpty()
+                        && (!new NeededEvents(run.scenario()).hasEpisodes()
+                                || end - faultsEnd < DueRedeliveries.MAX_GUESSED_NANOS);
         return DueRedeliveries.in(
-                run.trace(), Math.min(faultsEnd, end) + FAULT_AFTERMATH_NANOS, end);
+                        run.trace(), Math.min(faultsEnd, end) + FAULT_AFTERMATH_NANOS, end)
+                .stream()
+                .filter(it -> awaitsGuesses || !DueRedeliveries.isGuess(it))
+                .toList();
     }
 
     private static Judgement neverRedelivered(CallObserved due) {
