@@ -1,6 +1,5 @@
 package io.faultline.report.diagnosis;
 
-import java.util.stream.Collectors;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
@@ -29,6 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Failures led to failures. *Damage* is a failure, or a loss of service for longer than `slo`
@@ -151,11 +151,22 @@ public record Cascade() implements Diagnosis {
         public List<Fact> facts() {
             var facts = new ArrayList<Fact>();
             faults.forEach(entry -> facts.add(new Fact(entry, "the trigger")));
-var failures = damage.stream().collect(Collectors.toMap(Damage::entry, Damage::partition, (one, _) -> one));
+            var failures =
+                    damage.stream()
+                            .collect(
+                                    Collectors.toMap(
+                                            Damage::entry, Damage::partition, (one, _) -> one));
             for (var piece : damage) {
                 var harm = piece.partition + (piece.failed ? " fails" : " loses service");
-                var cause = failures.containsKey(piece.by) ? "the failure of " + failures.get(piece.by) : "the trigger";
-facts.add(new Fact(piece.entry, "%s after %s, at step %s of its chain".formatted(harm, cause, piece.depth)));
+                var cause =
+                        failures.containsKey(piece.by)
+                                ? "the failure of " + failures.get(piece.by)
+                                : "the trigger";
+                facts.add(
+                        new Fact(
+                                piece.entry,
+                                "%s after %s, at step %s of its chain"
+                                        .formatted(harm, cause, piece.depth)));
             }
             return facts;
         }

@@ -1,11 +1,11 @@
 package io.faultline.report.page;
 
-import io.faultline.report.metric.Metrics;
 import io.faultline.report.Result;
 import io.faultline.report.TextSummary;
 import io.faultline.report.html.Html;
 import io.faultline.report.metric.Frequency;
 import io.faultline.report.metric.Measurement;
+import io.faultline.report.metric.Metrics;
 import io.faultline.report.metric.Most;
 import io.faultline.report.metric.Ratio;
 import io.faultline.report.metric.Samples;
@@ -105,9 +105,11 @@ record MetricsSection(Result result, Predicate<String> isShown, Html html) {
         result.measurements()
                 .forEach((name, measurement) -> {
                     if (isShown.test(name) && !(measurement instanceof Samples)) {
-                        values.put(name, formatValue(measurement)); } });
- // Where these count the same failures, one name is enough.
- values.remove(Metrics.NEEDLESS_FAILOVERS.key(), values.get(Metrics.FALSE_FAILURES.key()));
+                        values.put(name, formatValue(measurement));
+                    }
+                });
+        // Where these count the same failures, one name is enough.
+        values.remove(Metrics.NEEDLESS_FAILOVERS.key(), values.get(Metrics.FALSE_FAILURES.key()));
         beginSection("Counts");
         writeCounts(values, false);
         if (values.values().stream().anyMatch(EMPTY_VALUES::contains)) {

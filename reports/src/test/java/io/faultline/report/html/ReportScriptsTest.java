@@ -45,7 +45,9 @@ class ReportScriptsTest {
         // The compiler knows all but the first only as members of `window`.
         externs.add(
                 SourceFile.fromCode(
-                        "globals", "var uPlot, addEventListener, getSelection, matchMedia, scrollX, scrollY;"));
+                        "globals",
+                        "var uPlot, addEventListener, getSelection, matchMedia, scrollX,"
+                                + " scrollY;"));
         var compiler =
                 new Compiler(
                         new PrintStream(
@@ -69,7 +71,9 @@ class ReportScriptsTest {
         var scripts = new TreeMap<String, String>();
         Stream.of("commands.js", "program.js", "sequence.js", "watch.js")
                 .forEach(it -> scripts.put(it, Html.readResource(it)));
-        scripts.put("one timeline", SynchronizedTimelines.withTimeline(new Page("")).scripts().getLast());
+        scripts.put(
+                "one timeline",
+                SynchronizedTimelines.withTimeline(new Page("")).scripts().getLast());
         scripts.put(
                 "several timelines",
                 SynchronizedTimelines.assembleScript(SynchronizedTimelines.MULTI_RUN_SCRIPT, "1"));

@@ -55,13 +55,19 @@ class HtmlReportTest {
     @Test
     void theTimelinePrecedesTheExpectations() throws IOException {
         assertThat(markup(RESULT))
-                .containsSubsequence("<h2 id=\"when\"", "<details class=\"fold\" id=\"expectations\"");
+                .containsSubsequence(
+                        "<h2 id=\"when\"", "<details class=\"fold\" id=\"expectations\"");
     }
 
     @Test
     void theBannerIsFollowedByTheCommandsAndTheOverview() throws IOException {
         assertThat(markup(RESULT))
-                .containsSubsequence("</header>", "faultline explain ", "faultline run ", "id=\"failure-overview\"", "<h2");
+                .containsSubsequence(
+                        "</header>",
+                        "faultline explain ",
+                        "faultline run ",
+                        "id=\"failure-overview\"",
+                        "<h2");
     }
 
     @Test

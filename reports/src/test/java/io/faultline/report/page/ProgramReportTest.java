@@ -152,10 +152,18 @@ class ProgramReportTest {
                 .doesNotContain("<img", "\u0007");
     }
 
-@Test
-void aViolationOfSafetyBeginsWithItsWitness() throws IOException {
- assertThat(Files.readString(ProgramTrace.withDuplicatedWrite().applyCheck(DURABILITY_CHECK).writeReport(directory))).containsSubsequence("<h2 id=\"witness\"", "<h2 id=\"when\"", "<details class=\"fold\" id=\"output\"");
-}
+    @Test
+    void aViolationOfSafetyBeginsWithItsWitness() throws IOException {
+        assertThat(
+                        Files.readString(
+                                ProgramTrace.withDuplicatedWrite()
+                                        .applyCheck(DURABILITY_CHECK)
+                                        .writeReport(directory)))
+                .containsSubsequence(
+                        "<h2 id=\"witness\"",
+                        "<h2 id=\"when\"",
+                        "<details class=\"fold\" id=\"output\"");
+    }
 
     @Test
     void aLongRunStaysUnderFiveMegabytesAndKeepsItsWitness() throws IOException {

@@ -15,8 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// An explanation as a text and as JSON.
 ///
@@ -137,7 +135,13 @@ public record ExplainReport(Explanation explanation, Advice advice, String repla
         var said = new ArrayList<String>();
         if (isOfPartitions) {
             said.addAll(damage(consequences));
-            if (consequences.complete()) { said.add(String.format(Locale.ROOT, "each failure was necessary for %.2f others", consequences.offspring())); }
+            if (consequences.complete()) {
+                said.add(
+                        String.format(
+                                Locale.ROOT,
+                                "each failure was necessary for %.2f others",
+                                consequences.offspring()));
+            }
         }
         for (var of : consequences.alignments()) {
             said.add(sentence(of));
@@ -187,8 +191,14 @@ public record ExplainReport(Explanation explanation, Advice advice, String repla
             return said;
         }
         long failed = damage.stream().filter(node -> node.what() == What.FAILURE).count();
-        said.add("reruns without the %s confirm as collateral damage: %s and %s longer than %s".formatted(consequences.faults() == 1 ? "fault" : "faults", Quantity.count(failed, "failure"), Quantity.count(consequences.pieces() - failed, "outage"), slo));
-        
+        said.add(
+                "reruns without the %s confirm as collateral damage: %s and %s longer than %s"
+                        .formatted(
+                                consequences.faults() == 1 ? "fault" : "faults",
+                                Quantity.count(failed, "failure"),
+                                Quantity.count(consequences.pieces() - failed, "outage"),
+                                slo));
+
         said.add(
                 (consequences.isSelfSustaining()
                                 ? "self-sustaining: damage grows"

@@ -206,7 +206,9 @@ record MetricDifference(
 
     /// Empty if its ends look alike.
     static String formatInterval(ValueUnit unit, double low, double high) {
-if (unit == ValueUnit.SHARE && low < high) { return String.join(" to ", new Confidence(low, high).percent()); }
+        if (unit == ValueUnit.SHARE && low < high) {
+            return String.join(" to ", new Confidence(low, high).percent());
+        }
         return unit.format(low).equals(unit.format(high))
                 ? ""
                 : unit.format(low) + " to " + unit.format(high);

@@ -204,7 +204,8 @@ public record SweepPage(
                         metricDifferences.size() == 1
                                 ? "1 metric differs"
                                 : Quantity.count(metricDifferences.size()) + " metrics differ",
-                        metricDifferences.stream().limit(3)
+                        metricDifferences.stream()
+                                .limit(3)
                                 .map(MetricDifference::metric)
                                 .collect(Collectors.joining(", ")));
     }

@@ -1,9 +1,9 @@
 package io.faultline.scenario.sweep;
 
-import io.faultline.report.chart.ValueUnit;
 import io.faultline.model.Kind;
 import io.faultline.report.Conclusion;
 import io.faultline.report.JsonResult;
+import io.faultline.report.chart.ValueUnit;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.text.Quantity;
@@ -250,7 +250,9 @@ public final class SweepReport {
                 }
                 row.add(
                         found.violated()
-                                .map(it -> MetricDifference.formatInterval(ValueUnit.SHARE, it.low(), it.high()))
+                                .map(it ->
+                                        MetricDifference.formatInterval(
+                                                ValueUnit.SHARE, it.low(), it.high()))
                                 .orElse("–"));
                 for (var contrast : shown) {
                     row.add(contrast.formatCellMean(position));
@@ -267,7 +269,11 @@ public final class SweepReport {
         if (metricDifferences.isEmpty() && cells.compared() > 1) {
             lines.add("no metric differs significantly between the cells");
         } else if (metricDifferences.size() > shown.size()) {
-            lines.add("%s differ between the cells; %s has all".formatted(Quantity.count(metricDifferences.size(), "metric"), SweepPage.NAME));
+            lines.add(
+                    "%s differ between the cells; %s has all"
+                            .formatted(
+                                    Quantity.count(metricDifferences.size(), "metric"),
+                                    SweepPage.NAME));
         }
         if (!sensitivities.hasNothingToCompare()) {
             lines.add("");

@@ -54,7 +54,11 @@ class SearchPageTest {
 
         assertThat(page)
                 .containsSubsequence(
-                        "Violated: never suspicion-withdrawn", "</header>", "Failures</h2>", "<details class=\"fold\" id=\"impact\">", "<dt>Seeds</dt>");
+                        "Violated: never suspicion-withdrawn",
+                        "</header>",
+                        "Failures</h2>",
+                        "<details class=\"fold\" id=\"impact\">",
+                        "<dt>Seeds</dt>");
         assertThat(page + report.text()).doesNotContain("←");
         assertThat(report.json()).contains("never suspicion-withdrawn ← status-changed");
     }

@@ -168,4 +168,9 @@ public final class ClientPrograms implements Part, Audit {
     public boolean haveChecksEnded() {
         return checks.values().stream().allMatch(CheckLoop::isPaused);
     }
+
+    @Override
+    public boolean findsMissingWrites() {
+        return false;
+    }
 }
