@@ -113,9 +113,9 @@ class JUnitXmlTest {
         text.appendCodePoint(0xFFFE).appendCodePoint(0xFFFF).append('.');
         var suite =
                 renderAndParseXml(
-                        REPLAY_COMMAND + text,
+                        REPLAY_COMMAND + text.toString().replace("\0", ""), // No argument has it.
                         judgement("a" + text, Answer.VIOLATED, text.toString()));
-        var expected = "ü€😀\ufffd<&>\"']]>" + "\ufffd".repeat(9) + "\t\n";
+        var expected = "ü€😀\ufffd<&>\"']]>" + "\ufffd".repeat(8) + "\t\n";
         assertThat(suite.getElementsByTagName("failure").item(0).getTextContent())
                 .startsWith("ü€😀\ufffd<&>\"']]>\\u0000") // A finding escapes control characters.
                 .contains("--seed 42" + expected)

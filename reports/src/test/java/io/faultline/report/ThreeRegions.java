@@ -168,7 +168,7 @@ public final class ThreeRegions {
                 Map.of(),
                 places(),
                 List.of(),
-                "faultline run three-regions --seed 42",
+                "./faultline run three-regions --seed 42",
                 "0.1.0");
     }
 

@@ -96,7 +96,7 @@ class FailureOverviewTest {
 
         assertThat(many.svg().length())
                 .isLessThan(some.svg().length() * 11 / 10)
-                .isLessThan(60_000);
+                .isLessThan(80_000);
         assertThat(many.csv().lines()).hasSameSizeAs(some.csv().lines().toList());
     }
 

@@ -54,6 +54,25 @@ class StartupFailureTest {
         assertThat(StartupFailure.findAll(stopped)).isEmpty();
     }
 
+    @Test
+    void theInnermostCauseComesFirst() {
+        var trace =
+                new TraceBuilder()
+                        .by(
+                                "it",
+                                1,
+                                new ProgramStarted(1),
+                                new Printed("java.lang.IllegalStateException: no bean", true),
+                                new Printed("Caused by: java.io.IOException: no script", true),
+                                new Printed("Caused by: java.sql.SQLException: no uuidv7()", true),
+                                new Printed("\t... 12 more", true),
+                                new ProgramExited(1))
+                        .build();
+
+        assertThat(StartupFailure.findAll(trace).getFirst().errorOutput())
+                .startsWith("java.sql.SQLException: no uuidv7()");
+    }
+
     /// It is started again after the first fault.
     private static TraceBuilder restartedTrace() {
         return failedTrace().by("faults", 2, FAULT).by("it", 2, new ProgramStarted(2));

@@ -305,10 +305,10 @@ class UncomparedCallsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "EVAL, eval source 1 stock",
-        "EVALSHA, EVALSHA 6b1b 1 stock",
-        "FCALL, FCALL sell 1 stock",
-        "EXEC after EVALSHA, EVALSHA 6b1b 1 stock"
+        "EVAL source, eval source 1 stock",
+        "EVAL 6b1b, EVALSHA 6b1b 1 stock",
+        "FCALL sell, FCALL sell 1 stock",
+        "EXEC after EVAL 6b1b, EVALSHA 6b1b 1 stock"
     })
     void aScriptMayWriteAnUnreadKeyThatItDoesNotName(String name, String script) {
         command(name, script);
@@ -339,15 +339,15 @@ class UncomparedCallsTest {
     @Test
     void aScriptMayWriteAKeyThatIsReadOnlyIfThatKeyChanges() {
         leftOut = Set.of("Redis fees");
-        command("EVALSHA", "EVALSHA 6b1b 1 stock");
+        command("EVAL 6b1b", "EVALSHA 6b1b 1 stock");
         command("RPUSH", "RPUSH fees 1");
         post("test", "api", "/buy");
         endStep("Redis stock", "Redis fees");
-        command("FCALL", "FCALL reserve 1 stock");
+        command("FCALL reserve", "FCALL reserve 1 stock");
         post("test", "api", "/reserve");
         endStep("Redis stock");
 
-        assertThat(uncompared()).containsExactlyInAnyOrder("EVALSHA", "RPUSH", "POST /buy");
+        assertThat(uncompared()).containsExactlyInAnyOrder("EVAL 6b1b", "RPUSH", "POST /buy");
     }
 
     @Test

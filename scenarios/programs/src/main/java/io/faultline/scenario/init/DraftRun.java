@@ -1,5 +1,6 @@
 package io.faultline.scenario.init;
 
+import io.faultline.scenario.judge.SystemJudge;
 import io.faultline.jdk.GuestReport.Status;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Trace;
@@ -242,13 +243,26 @@ final class DraftRun {
                 .map(start ->
                         new Failure(
                                 "programs." + programOfHost(start.programName()),
-                                start.description(),
+                                start.description() + describeServers(),
                                 true))
                 .or(() ->
                         Optional.of(run.result().verdict())
                                 .filter(it ->
                                         !clients.isEmpty() && it.exitCodeAllowingVacuous() != 0)
                                 .map(_ -> clientFailure()));
+    }
+
+    /// A program may need another version than the one that is installed.
+    private String describeServers() {
+        var servers =
+                SystemJudge.of(scenario).servers().stream()
+                        .map(it -> it.product() + " " + it.version())
+                        .distinct()
+                        .toList();
+        return servers.isEmpty()
+                ? ""
+                : " (with %s; 'server.version' selects another version)"
+                        .formatted(String.join(", ", servers));
     }
 
     private String programOfHost(String host) {

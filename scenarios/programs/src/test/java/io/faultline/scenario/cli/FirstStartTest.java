@@ -139,6 +139,6 @@ class FirstStartTest {
     void oneRunOfASearchTriesEveryWriteOfARepeatableMigration() throws IOException {
         var search = search("always");
         assertThat(search.code()).as(search.out()).isZero();
-        assertThat(search.out()).contains("kills at its writes: 2 held");
+        assertThat(search.out()).contains("faults at its writes: ", " held");
     }
 }

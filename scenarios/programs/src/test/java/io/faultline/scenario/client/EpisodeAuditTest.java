@@ -1,5 +1,6 @@
 package io.faultline.scenario.client;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.report.verdict.Answer;
@@ -69,6 +70,32 @@ class EpisodeAuditTest {
         assertThat(wiped.timeline().injections()).as("%s", wiped.verdict()).hasSize(1);
         assertThat(wiped.verdict().answer()).isEqualTo(Answer.VIOLATED);
         assertThat(mayLose.timeline().injections()).as("%s", mayLose.verdict()).hasSize(2);
+    }
+
+    @Test
+    @Tag("slow")
+    void chaosLastsUntilEveryEpisodeHasRun() {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs:
+                          store: { main: %s, arguments: [repeat] }
+                        clients:
+                          client:
+                            http: { hosts: store, port: 80, timeout: 3s, retries: 0 }
+                            write: { post: /, body: $id }
+                            list: { get: / }
+                        phases: { chaos: 2s, quiet: 2s, verify: 1s }
+                        faults:
+                          - { episode: 1, at: 1s, for: 500ms, pause: { nodes: [store] } }
+                          - { episode: 2, at: 1s, for: 500ms, pause: { nodes: [store] } }
+                          - { episode: 3, at: 1s, for: 500ms, pause: { nodes: [store] } }
+                        expect: { always: [at-least-once] }
+                        """,
+                        CachingStore.class.getName());
+
+        assertThat(result.timeline().injections()).as("%s", result.verdict()).hasSize(3);
+        assertThat(result.verdict().answer()).isEqualTo(Answer.HELD);
     }
 
     private static void assertOutcome(String cache, String check, Answer answer, int episodes) {

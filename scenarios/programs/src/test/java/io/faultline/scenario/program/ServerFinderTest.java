@@ -77,6 +77,16 @@ class ServerFinderTest {
     }
 
     @Test
+    void valkeyIsNeverReplacedByRedis() throws IOException {
+        writeScript("bin/redis-server", "echo Redis server v=8.8.0");
+        writeScript("bin/valkey-server", "echo Valkey server v=9.1.0");
+        var origin = ServiceKind.VALKEY.nativeServer().orElseThrow().installationSource();
+
+        assertThat(finder().find(origin, settings(null, null))).hasToString("Valkey 9.1.0");
+        assertThat(find(null, null)).hasToString("Redis 8.8.0");
+    }
+
+    @Test
     void anotherVersionIsInstalledOnceFromCondaForgeWithProgress() throws IOException {
         installFakeMicromamba();
         writeScript("bin/redis-server", "echo Redis server v=7.40.0");

@@ -205,6 +205,19 @@ select 'cut off                                           | SELECT ?            
         assertThat(send(execute)).map(Call::access).containsExactly(Access.UNKNOWN);
     }
 
+    /// The hash is that of `SCRIPT LOAD "return 1"`.
+    @Test
+    void aScriptHasOneNameWhetherItsSourceOrItsHashIsSent() {
+        var hash = "e0e1f9fabfc9d4800c877a703b823ac0578ff8db";
+        var eval = "*3\r\n$4\r\nEVAL\r\n$8\r\nreturn %d\r\n$1\r\n0\r\n";
+
+        assertThat(send(eval.formatted(1))).map(Call::name).containsExactly("EVAL e0e1f9fa");
+        assertThat(send("*3\r\n$7\r\nevalsha\r\n$40\r\n" + hash + "\r\n$1\r\n0\r\n"))
+                .map(Call::name)
+                .containsExactly("EVAL e0e1f9fa");
+        assertThat(send(eval.formatted(2))).map(Call::name).containsExactly("EVAL 7f923f79");
+    }
+
     @Test
     void redisCommandsAreRecognisedInAnyPieces() {
         assertThat(send("*2\r\n")).isEmpty();
