@@ -5,7 +5,7 @@
     <property name="fingerprint" value="5f0c1e9a7b3d42868d1f06c5a94e7b20c3f8e1d6a5b79402e8c6d1f3b0a59e74"/>
     <property name="verdict" value="violated (liveness, threshold)"/>
     <property name="exitCode" value="3"/>
-    <property name="replay" value="faultline run three-regions --seed 42"/>
+    <property name="replay" value="./faultline run three-regions --seed 42"/>
     <property name="version" value="0.1.0"/>
   </properties>
   <testcase classname="three-regions --seed 42" name="time-monotone" time="60"/>
@@ -51,7 +51,7 @@
   <testcase classname="three-regions --seed 42" name="all-healthy within 12s" time="60">
     <failure type="liveness" message="P3 is still FAILED at 60.000s, 15.000s after the last fault">P3 is still FAILED at 60.000s, 15.000s after the last fault
 
-reproduce: faultline run three-regions --seed 42
+reproduce: ./faultline run three-regions --seed 42
 </failure>
   </testcase>
   <testcase classname="three-regions --seed 42" name="no recovery-livelock" time="60"/>
@@ -61,14 +61,14 @@ reproduce: faultline run three-regions --seed 42
   <testcase classname="three-regions --seed 42" name="false.suspicions =0" time="60">
     <failure type="threshold" message="measured 1">measured 1
 
-reproduce: faultline run three-regions --seed 42
+reproduce: ./faultline run three-regions --seed 42
 </failure>
   </testcase>
   <testcase classname="three-regions --seed 42" name="faults took effect" time="60"/>
   <testcase classname="three-regions --seed 42" name="sometimes queued" time="60">
     <error type="coverage" message="no recovery was ever queued">no recovery was ever queued
 
-reproduce: faultline run three-regions --seed 42
+reproduce: ./faultline run three-regions --seed 42
 </error>
   </testcase>
 </testsuite>

@@ -172,7 +172,7 @@ class ReportsTest {
         assertThat(text)
                 .contains("✗ violated     expectation-30")
                 .contains("… and 27 more held")
-                .endsWith("reproduce: faultline run three-regions --seed 42\n");
+                .endsWith("reproduce: ./faultline run three-regions --seed 42\n");
     }
 
     @Test

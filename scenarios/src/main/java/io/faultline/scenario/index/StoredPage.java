@@ -86,11 +86,12 @@ record StoredPage(IndexEntry entry) {
                                         + fields.text("version")
                                         + ". A seed repeats only within one version."
                                 : ".");
+        var seeds = outcome.seeds().matches("-?\\d+") ? ", seed " : ", seeds ";
         new Banner(
                         isSweep ? "violated" : outcome.verdictStyle(),
                         '≡',
                         Kind.name(entry.kind())
-                                + (outcome.seeds().isEmpty() ? "" : ", seeds " + outcome.seeds()),
+                                + (outcome.seeds().isEmpty() ? "" : seeds + outcome.seeds()),
                         isSweep ? "Violations" : Html.capitalise(outcome.verdict()),
                         outcome.scenario(),
                         lines.isEmpty() ? sentence : lines.getFirst())

@@ -58,7 +58,8 @@ class SearchHeadlineTest {
         found.put("standstill", new Seen(20, 1, "nothing happens"));
 
         assertThat(headline())
-                .isEqualTo("FAILURES  lossy: seed 3 violates 'exactly-once': a write was lost");
+                .isEqualTo(
+                        "FAILURES  lossy: seed 3 violates 'exactly-once': a write was lost; also violated: 'eventually programs-up'");
     }
 
     @Test

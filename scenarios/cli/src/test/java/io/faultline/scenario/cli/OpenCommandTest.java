@@ -104,4 +104,28 @@ class OpenCommandTest {
     private static List<String> browserCommand(String system, Map<String, String> environment) {
         return new Browser.OfSystem(system, environment).openCommand("a b.html");
     }
+
+
+    @Test
+    void theResultsOfTheFirstReleaseBecomePagesAndStayAsTheyAre() throws IOException {
+        var released = Path.of("src/test/resources/released/2e2f852");
+        List<Path> files;
+        try (var all = Files.walk(released)) {
+            files = all.filter(Files::isRegularFile).map(released::relativize).toList();
+        }
+        for (var file : files) {
+            Files.createDirectories(folder.resolve(file).getParent());
+            Files.copy(released.resolve(file), folder.resolve(file));
+        }
+
+        assertThat(open(folder, true).err()).isEmpty();
+
+        assertThat(folder.resolve("run/report.html"))
+                .content()
+                .contains("Violated: never quorum-loss{permanent}", "faultline run ");
+        assertThat(folder.resolve("search/summary.html")).content().contains("Unfinished", "no-false-failure");
+        assertThat(files)
+                .allSatisfy(it ->
+                        assertThat(folder.resolve(it)).hasSameBinaryContentAs(released.resolve(it)));
+    }
 }
