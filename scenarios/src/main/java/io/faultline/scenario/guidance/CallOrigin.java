@@ -32,6 +32,7 @@ public enum CallOrigin {
                     "DISCARD",
                     "HELLO",
                     "INFO",
+                    "MULTI",
                     "PING",
                     "QUIT",
                     "RELEASE",

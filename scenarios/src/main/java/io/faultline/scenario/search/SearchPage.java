@@ -360,7 +360,9 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                                 " To accept it: <code>%s</code>",
                                 ComparedEffects.yamlToTolerate(seen.getKey()));
                     }
-                    html.appendRaw("</td></tr>\n");
+                    html.appendRaw("<details><summary>Command</summary>");
+                    html.writeCommand("Reproduce", report.replayCommand(first.seed()));
+                    html.appendRaw("</details></td></tr>\n");
                 });
         html.appendRaw("\n<p class=\"note\">No expectation covers these findings, so ");
         html.appendRaw(

@@ -263,13 +263,14 @@ public record TrialTable(List<Row> rows, Optional<EffectCoverage> effects) {
                                 Printable.sanitize(row.call()));
                     }
                     html.appendRaw("</td>");
-                    Action.atCalls()
-                            .forEach(fault ->
-                                    html.appendCell(() ->
-                                            cellOf(row, fault)
-                                                    .ifPresentOrElse(
-                                                            it -> writeCell(it, hasFiles, html),
-                                                            () -> html.appendText("–"))));
+                    for (var fault : Action.atCalls()) {
+                        html.write("<td data-column=\"%s\">", label(fault));
+                        cellOf(row, fault)
+                                .ifPresentOrElse(
+                                        it -> writeCell(it, hasFiles, html),
+                                        () -> html.appendText("–"));
+                        html.appendRaw("</td>");
+                    }
                 });
     }
 
