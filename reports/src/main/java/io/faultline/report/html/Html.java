@@ -1,10 +1,8 @@
 package io.faultline.report.html;
 
-import io.faultline.report.Unchecked;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Resources;
 
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -68,8 +66,7 @@ public final class Html {
     /// @param label a word or two
     public void writeCommand(String label, String command) {
         write("<div class=\"command\"><span class=\"what\">%s</span><code>", label);
-        var parts =
-                Unchecked.get(() -> Launcher.in(Path.of(""), command)).split(Launcher.FILE_MARK);
+        var parts = Launcher.inWorkingDirectory(command).split(Launcher.FILE_MARK);
         for (int i = 0; i < parts.length; i++) {
             write(i % 2 == 0 ? "%s" : "<span data-file>%s</span>", parts[i]);
         }

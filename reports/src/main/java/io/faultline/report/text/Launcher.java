@@ -1,5 +1,6 @@
 package io.faultline.report.text;
 
+import java.io.UncheckedIOException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +61,15 @@ public final class Launcher {
                 + file
                 + FILE_MARK
                 + (option < 0 ? "" : " " + ShellWords.joined(words.subList(option, option + 2)));
+    }
+
+    /// Rewrites a command to work where this one was started.
+    public static String inWorkingDirectory(String command) {
+        try {
+            return in(Path.of(""), command);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Rewrites a command that begins with `./faultline` to work from a directory.

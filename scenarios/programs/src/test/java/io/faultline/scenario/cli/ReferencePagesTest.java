@@ -141,6 +141,7 @@ class ReferencePagesTest {
     @Test
     void timelinesOnOneClockZoomTogether() {
         try (var tab = browser.open(folder.resolve("out/compared.html"), 1280, false)) {
+            tab.click("#aligned-timelines > summary");
             tab.click("#live-1 button[aria-label=\"Zoom in\"]");
             var ranges =
                     tab.evaluate(
