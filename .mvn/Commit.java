@@ -1,8 +1,10 @@
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,7 @@ class Commit {
         Path root = Path.of(args[0]).toRealPath();
         Path file = Path.of(args[1]);
         Files.createDirectories(file.getParent());
-        Files.writeString(file, commit(root).orElse("sources." + hash(root)));
+        Files.writeString(file, commit(root).orElseGet(() -> "sources." + hash(root)));
     }
 
     /// Returns the commit identifier, or empty if `root` is not the top of a Git checkout.
@@ -72,12 +74,12 @@ class Commit {
 
     /// Hashes the names and contents of all non-test sources.
     private static String hash(Path root) {
-        try (Stream<Path> files = Files.walk(root)) {
+        try {
             List<String> sources =
-                    files.filter(Files::isRegularFile)
+                    filesIn(root).stream()
                             .map(file -> root.relativize(file).toString().replace('\\', '/'))
                             .filter(file -> file.matches(SOURCE))
-                            .filter(file -> !file.matches("(.*/)?(target|src/test)/.*"))
+                            .filter(file -> !file.matches("(.*/)?src/test/.*"))
                             .sorted()
                             .toList();
             MessageDigest sha = MessageDigest.getInstance("SHA-256");
@@ -91,5 +93,20 @@ class Commit {
         } catch (Exception e) {
             throw new IllegalStateException("the sources cannot be read", e);
         }
+    }
+
+    /// Without the `target` directories, which other modules rewrite during a parallel build.
+    private static List<Path> filesIn(Path directory) throws IOException {
+        List<Path> files = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (Path entry : entries.filter(it -> !it.endsWith("target")).toList()) {
+                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    files.addAll(filesIn(entry));
+                } else if (Files.isRegularFile(entry)) {
+                    files.add(entry);
+                }
+            }
+        }
+        return files;
     }
 }
