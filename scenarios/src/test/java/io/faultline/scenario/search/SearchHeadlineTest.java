@@ -59,7 +59,8 @@ class SearchHeadlineTest {
 
         assertThat(headline())
                 .isEqualTo(
-                        "FAILURES  lossy: seed 3 violates 'exactly-once': a write was lost; also violated: 'eventually programs-up'");
+                        "FAILURES  lossy: seed 3 violates 'exactly-once': a write was lost; also"
+                                + " violated: 'eventually programs-up'");
     }
 
     @Test

@@ -105,7 +105,6 @@ class OpenCommandTest {
         return new Browser.OfSystem(system, environment).openCommand("a b.html");
     }
 
-
     @Test
     void theResultsOfTheFirstReleaseBecomePagesAndStayAsTheyAre() throws IOException {
         var released = Path.of("src/test/resources/released/2e2f852");
@@ -123,9 +122,12 @@ class OpenCommandTest {
         assertThat(folder.resolve("run/report.html"))
                 .content()
                 .contains("Violated: never quorum-loss{permanent}", "faultline run ");
-        assertThat(folder.resolve("search/summary.html")).content().contains("Unfinished", "no-false-failure");
+        assertThat(folder.resolve("search/summary.html"))
+                .content()
+                .contains("Unfinished", "no-false-failure");
         assertThat(files)
                 .allSatisfy(it ->
-                        assertThat(folder.resolve(it)).hasSameBinaryContentAs(released.resolve(it)));
+                        assertThat(folder.resolve(it))
+                                .hasSameBinaryContentAs(released.resolve(it)));
     }
 }

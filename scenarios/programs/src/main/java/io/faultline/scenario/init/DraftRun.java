@@ -1,6 +1,5 @@
 package io.faultline.scenario.init;
 
-import io.faultline.scenario.judge.SystemJudge;
 import io.faultline.jdk.GuestReport.Status;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Trace;
@@ -20,6 +19,7 @@ import io.faultline.scenario.client.WatchedDatabases;
 import io.faultline.scenario.definition.ComparedEffects;
 import io.faultline.scenario.definition.Vocabulary;
 import io.faultline.scenario.judge.StartupFailure;
+import io.faultline.scenario.judge.SystemJudge;
 import io.faultline.scenario.log.HostLogs;
 import io.faultline.scenario.program.judge.UnreachedAddresses;
 import io.faultline.scenario.program.judge.UnreachedServices;

@@ -1,12 +1,12 @@
 package io.faultline.scenario.client;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.InlineRuns;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
