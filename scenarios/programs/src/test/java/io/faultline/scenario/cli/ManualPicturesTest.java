@@ -91,6 +91,9 @@ class ManualPicturesTest {
 
         try (var browser = Browser.start();
                 var tab = browser.open(results.resolve(picture.report), WINDOW_WIDTH, false)) {
+            tab.evaluate(
+                    "document.querySelector('%s').closest('.fold')?.toggleAttribute('open') ?? false"
+                            .formatted(picture.selector));
             var text =
                     tab.evaluate(
                             "document.querySelector('%s').textContent".formatted(picture.selector));
