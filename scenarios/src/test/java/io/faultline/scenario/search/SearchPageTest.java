@@ -115,7 +115,7 @@ class SearchPageTest {
                                         Optional.empty(),
                                         Optional.empty())
                                 .html())
-                .contains("the log is empty.</td>", "a client stalled.</td>");
+                .contains("the log is empty.<details>", "a client stalled.<details>");
     }
 
     @Test
