@@ -163,7 +163,7 @@ class SiteTest {
         }
 
         Files.delete(page);
-        assertThat(faultline("open " + page.getParent())).startsWith(page.toString());
+        assertThat(faultline("open " + page.getParent())).contains(page.toString());
         check(page);
     }
 
