@@ -94,9 +94,11 @@ class FailureOverviewTest {
         var some = draw(cascade(1000));
         var many = draw(cascade(10_000));
 
-        assertThat(many.svg().length())
-                .isLessThan(some.svg().length() * 11 / 10)
-                .isLessThan(80_000);
+        assertThat(many.svg().length()).isLessThan(some.svg().length() * 11 / 10);
+        assertThat(many.svg().split("(?=<svg[^>]* class=\"figure)"))
+                .as("the wide and the narrow drawing")
+                .hasSize(2)
+                .allSatisfy(it -> assertThat(it.length()).isLessThan(60_000));
         assertThat(many.csv().lines()).hasSameSizeAs(some.csv().lines().toList());
     }
 
