@@ -9,10 +9,6 @@ import java.util.Optional;
 
 /// How long chaos may go on until the episodes of a scenario are done.
 public record ProlongedChaos(Scenario scenario) {
-    /// How long missing writes are awaited at most, while a lease seems to last. That of pg-boss is
-    /// 15 minutes.
-    public static final Duration MAX_UNSTATED_LEASE = Duration.ofMinutes(20);
-
     /// Beyond a lease, for a worker to look for expired ones and to do their work.
     private static final Duration LEASE_MARGIN = Duration.ofMinutes(2);
 

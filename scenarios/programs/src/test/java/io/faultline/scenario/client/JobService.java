@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,6 +28,9 @@ final class JobService {
         /// One is stored after a minute, and the others at once.
         RARELY_LATE,
 
+        /// One is stored after five minutes, when the lease of a [Worker] ends.
+        LEASED,
+
         /// One is never stored, and the others after 100 ms.
         LOST,
 
@@ -41,6 +45,21 @@ final class JobService {
 
         /// One is not stored, and answered with the second argument.
         REFUSED
+    }
+
+    /// Asks for a job as from a table of SQL.
+    static final class Worker {
+        private Worker() {}
+
+        public static void main(String... arguments) throws IOException, InterruptedException {
+            Thread.sleep(500);
+            try (var socket = new Socket("api", 8080)) {
+                socket.getOutputStream()
+                        .write(
+                                "SELECT id FROM jobs FOR UPDATE SKIP LOCKED"
+                                        .getBytes(StandardCharsets.UTF_8));
+            }
+        }
     }
 
     private final List<String> storedIds = new CopyOnWriteArrayList<>();
@@ -90,6 +109,7 @@ final class JobService {
                 switch (behaviour) {
                     case LATE -> isHit ? 60_000 : 100;
                     case RARELY_LATE -> isHit ? 60_000 : 0;
+                    case LEASED -> isHit ? 300_000 : 100;
                     case LOST -> isHit ? -1 : 100;
                     case STUCK -> requestCount >= FIRST_FAULTY_REQUEST ? -1 : 100;
                     case BACKLOG -> 100 + 10_000L * (requestCount - 1);

@@ -31,13 +31,21 @@ class MissingWritesTest {
             Behaviour behaviour, String refusal, String clients, String write) {
         return InlineRuns.scenario(
                 """
-                programs: { api: { main: %s, arguments: [%s, '%s'] } }
+                programs: { api: { main: %s, arguments: [%s, '%s'] }%s }
                 clients: { client: { http: { hosts: api }, write: { post: /, body: $id, %s }, list: { get: / } }, %s }
                 phases: { chaos: 3s, quiet: 1s, verify: 8s }
                 faults: [{ at: 2s, for: 100ms, pause: { nodes: [api] } }]
                 expect: { always: [at-least-once] }
                 """,
-                JobService.class.getName(), behaviour, refusal, write, clients);
+                JobService.class.getName(),
+                behaviour,
+                refusal,
+                behaviour == Behaviour.LEASED || clients.contains("lease")
+                        ? ", worker: { main: %s }"
+                                .formatted(JobService.Worker.class.getName().replace("$", "$$"))
+                        : "",
+                write,
+                clients);
     }
 
     private static Run run(Behaviour behaviour, String clients) {
@@ -55,10 +63,27 @@ class MissingWritesTest {
                     RARELY_LATE | ''                | 1 | set clients.settleWithin to wait for them
                     RARELY_LATE | settleWithin: 70s | 0 | 1 write arrived late
                     LOST        | ''                | 1 | lost: still absent after 128.000s
-                    STUCK       | ''                | 1 | the service is stuck
+                    STUCK       | ''                | 3 | the service is stuck
                     BACKLOG     | ''                | 3 | did not appear in time
                     """)
     void lateStuckAndLostWritesAreToldApart(
+            Behaviour behaviour, String setting, int exitCode, String words) {
+        var run = run(behaviour, setting);
+
+        assertThat(run.summary()).contains(words);
+        assertThat(run.result().verdict().exitCode()).as(run::summary).isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    LEASED | ''        | 3 | overdue: not stored
+                    LEASED | lease: 5m | 0 | no write was lost
+                    LOST   | lease: 5m | 1 | lost: still absent
+                    """)
+    void aLeasedJobIsOverdueUntilTheScenarioStatesItsLease(
             Behaviour behaviour, String setting, int exitCode, String words) {
         var run = run(behaviour, setting);
 

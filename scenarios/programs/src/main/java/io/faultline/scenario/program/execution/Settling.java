@@ -6,7 +6,6 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.model.Kind;
 import io.faultline.model.World;
-import io.faultline.model.history.DueRedeliveries;
 import io.faultline.model.history.RequestLog;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.HistoryCheck;
@@ -14,9 +13,7 @@ import io.faultline.scenario.Judge;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.client.FinalReads;
-import io.faultline.scenario.definition.ProlongedChaos;
 
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
@@ -26,8 +23,6 @@ import java.util.function.Function;
 ///
 /// @param scenario with the actual warm-up
 record Settling(Scenario scenario, Simulation simulation, World world) {
-
-    private static final Duration LEASE_STEP = Duration.ofSeconds(30);
 
     /// Runs until no write is missing or `clients.settleWithin` has passed.
     ///
@@ -46,31 +41,17 @@ record Settling(Scenario scenario, Simulation simulation, World world) {
                         || FinalReads.in(history, clients).stream()
                                 .anyMatch(it -> !it.lateArrivals().isEmpty());
         var deadline = verified.clock().plus(clients.maxSettleTime(isDeferred));
-        // A guess decides nothing, but is a reason to look for longer.
-        var latest =
-                clients.settleWithin().isEmpty() && clients.lease().isEmpty() && isDeferred
-                        ? verified.clock().plus(ProlongedChaos.MAX_UNSTATED_LEASE)
-                        : deadline;
         var period = scenario.phases().verify().dividedBy(ClientDriver.FINAL_READ_ROUNDS);
         var step = Collections.max(List.of(period, Clients.WARMUP_STEP));
         var outcome = verified;
-        while (ranToEnd(outcome) && mayHaveLateWrites(history, clients)) {
-            var now = outcome.clock();
-            if (now.isBefore(deadline)) {
-                outcome = runUntil.apply(Collections.min(List.of(deadline, now.plus(step))));
-            } else if (now.isBefore(latest) && mayBeLeased(now)) {
-                outcome = runUntil.apply(now.plus(LEASE_STEP));
-            } else {
-                break;
-            }
+        while (ranToEnd(outcome)
+                && outcome.clock().isBefore(deadline)
+                && mayHaveLateWrites(history, clients)) {
+            outcome =
+                    runUntil.apply(Collections.min(List.of(deadline, outcome.clock().plus(step))));
             history = history();
         }
         return outcome;
-    }
-
-    private boolean mayBeLeased(SimTime now) {
-        return DueRedeliveries.in(simulation.trace(), Long.MAX_VALUE, now.nanos()).stream()
-                .anyMatch(DueRedeliveries::isGuess);
     }
 
     private static boolean ranToEnd(Outcome outcome) {

@@ -3,6 +3,7 @@ package io.faultline.scenario.program.judge;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
 import io.faultline.model.RecordCopier;
+import io.faultline.model.history.DueRedeliveries;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.FaultTookEffect;
@@ -120,7 +121,7 @@ final class MissingWrites {
         }
         var waited = Quantity.time(run.scenario().phases().verify());
         if (hasDeferredWrites() && lacksAllWritesSinceFaults(lacking)) {
-            return stuck(
+            return asLiveness(
                     result.withFinding(
                             result.finding()
                                     + "; the service is stuck: no write since the last fault has arrived in %s of final reads (clients.settleWithin extends them)"
@@ -131,7 +132,7 @@ final class MissingWrites {
             var stuck =
                     "the service is stuck: none of the last %s has arrived"
                             .formatted(Quantity.count(blocked, "write"));
-            return stuck(
+            return asLiveness(
                     result.withFinding(
                                     "%s; %s in %s of final reads (clients.settleWithin extends them)%s"
                                             .formatted(
@@ -141,6 +142,13 @@ final class MissingWrites {
                                                     cappedListHint(lacking)))
                             .withSummary(stuck));
         }
+        if (mayBeLeased()) {
+            return asLiveness(
+                    result.withFinding(
+                            result.finding()
+                                    + "; overdue: not stored in %s of final reads, so lost or still leased to a worker; state clients.lease to tell which"
+                                            .formatted(waited)));
+        }
         return result.withFinding(
                 result.finding()
                         + cappedListHint(lacking)
@@ -148,6 +156,16 @@ final class MissingWrites {
                                 ? ""
                                 : "; lost: still absent after %s of final reads (clients.settleWithin extends them; if a job queue retries later, state clients.lease)"
                                         .formatted(waited)));
+    }
+
+    /// Whether a queue may still hold the writes: it repeats deliveries after an unknown time, and
+    /// the scenario sets no deadline. Their absence then proves only that they are late.
+    private boolean mayBeLeased() {
+        var clients = Clients.in(run.scenario()).orElseThrow();
+        return hasDeferredWrites()
+                && clients.lease().isEmpty()
+                && clients.settleWithin().isEmpty()
+                && DueRedeliveries.hasGuesses(run.trace());
     }
 
     private Optional<String> describeLateWrites() {
@@ -221,8 +239,9 @@ final class MissingWrites {
         return run.trace().get(call.endIndex().orElseThrow()).time();
     }
 
-    /// Work that has stopped is a failure of liveness, unless other writes are duplicated.
-    private Judgement stuck(Judgement result) {
+    /// Work that has stopped or is overdue is a failure of liveness, unless other writes are
+    /// duplicated.
+    private Judgement asLiveness(Judgement result) {
         return hasDuplicates(result)
                 ? result
                 : RecordCopier.in(result, "concern", Concern.LIVENESS);
