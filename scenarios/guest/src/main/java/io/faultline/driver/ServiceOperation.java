@@ -166,7 +166,7 @@ record ServiceOperation(
 
     RequestException idNotVisibleError(String id, List<String> response) {
         return RequestException.rejected(
-                "the write of %s was acknowledged, but '%s' does not return it; check its request and 'ids'; got %s"
+                "the write of %s was acknowledged, but '%s' does not return it; if no fault explains that, check its request and 'ids'; got %s"
                         .formatted(
                                 id,
                                 name(),

@@ -560,8 +560,9 @@ public record SearchReport(
         if (!summary.found().isEmpty()) {
             lines.add("");
             lines.add(
-                    "other findings (--strict fails on these%s)"
+                    "other findings (--strict fails on these%s%s)"
                             .formatted(
+                                    guided.isPresent() ? "; summary.html has their commands" : "",
                                     summary.metrics().partial().isEmpty()
                                             ? ""
                                             : "; --samples diagnoses every clean seed"));

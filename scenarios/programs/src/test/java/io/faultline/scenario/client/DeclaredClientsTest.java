@@ -268,7 +268,7 @@ public class DeclaredClientsTest {
                     http.port  | 81           | cannot connect to shop:81
                     write.post | /order       | POST shop:8080/order got status 404 'no such resource'
                     write.json | { a: 1 }     | got status 400 '{"a":1}'
-                    list.ids   | "$[*].id"    | 'list' does not return it; check its request and 'ids'
+                    list.ids   | "$[*].id"    | 'list' does not return it; if no fault explains that, check its request and 'ids'
                     read.get   | /events/$id  | which was never written
                     http.ok    | [201]        | got status 200
                     """)
