@@ -49,12 +49,8 @@ record Target(
                             1.2,
                             TIMES,
                             r -> toPeers(r, HEARTBEATS_100K)),
-                    least(PHOLD_1K + ", five times Prime-Mover", 5, SPEED, r -> r.speed(PHOLD_1K)),
-                    least(
-                            PHOLD_100K + ", five times Prime-Mover and more",
-                            2.5,
-                            SPEED,
-                            r -> r.speed(PHOLD_100K)),
+                    least(PHOLD_1K.toString(), 5, SPEED, r -> r.speed(PHOLD_1K)),
+                    least(PHOLD_100K.toString(), 2.5, SPEED, r -> r.speed(PHOLD_100K)),
                     least(PHOLD_1M.toString(), 1.5, SPEED, r -> r.speed(PHOLD_1M)),
                     most(
                             PHOLD_1K + ", slower than hand-written",

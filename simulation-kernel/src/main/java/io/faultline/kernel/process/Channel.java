@@ -15,7 +15,7 @@ import java.util.Optional;
 /// Both go on at the time of the later of the two, at once: first the one that waited, then the
 /// other. Puts are matched with takes in the order in which they came.
 ///
-/// Prime-Mover's `SynchronousQueue` in its intent.
+/// Corresponds to Prime-Mover's `SynchronousQueue`, but is not a [java.util.Queue].
 ///
 /// @param <T> what is handed over; never null
 public final class Channel<T> {
