@@ -4,7 +4,7 @@
 
   <groupId>io.faultline</groupId>
   <artifactId>faultline</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
 
   <name>Faultline</name>
@@ -40,6 +40,8 @@
   </modules>
 
   <properties>
+    <!-- The version of every module; docs/internals/releasing.md says when it changes. -->
+    <revision>1.0.0</revision>
     <jdk>[25.0.3,26)</jdk>
     <!-- check skips the files that equal those of origin/HEAD; check-all does not. -->
     <format>check</format>
@@ -254,6 +256,23 @@
             <configuration>
               <version>${jdk}</version>
               <useJdk>${toolchain.useJdk}</useJdk>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Maven 3 would install each POM with the placeholder of the version, which no other project can resolve. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.9.0</version>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals><goal>flatten</goal></goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
             </configuration>
           </execution>
         </executions>

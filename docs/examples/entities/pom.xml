@@ -11,7 +11,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.faultline</groupId><artifactId>faultline-kernel</artifactId><version>0.1.0-SNAPSHOT</version></dependency>
+    <dependency><groupId>io.faultline</groupId><artifactId>faultline-kernel</artifactId><version>1.0.0</version></dependency>
   </dependencies>
 
   <build>
@@ -23,7 +23,7 @@
         <configuration>
           <release>25</release>
           <annotationProcessorPaths>
-            <path><groupId>io.faultline</groupId><artifactId>faultline-weaver</artifactId><version>0.1.0-SNAPSHOT</version></path>
+            <path><groupId>io.faultline</groupId><artifactId>faultline-weaver</artifactId><version>1.0.0</version></path>
           </annotationProcessorPaths>
         </configuration>
       </plugin>

@@ -1,6 +1,6 @@
 plugins { java }
 
-val faultline = "0.1.0-SNAPSHOT"
+val faultline = "1.0.0"
 
 repositories {
     mavenLocal { content { includeGroup("io.faultline") } }

@@ -4,10 +4,10 @@
 
   <groupId>com.acme</groupId>
   <artifactId>own-code</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
 
   <properties>
-    <faultline.version>0.1.0-SNAPSHOT</faultline.version>
+    <faultline.version>1.0.0</faultline.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <excludedGroups>slow</excludedGroups>

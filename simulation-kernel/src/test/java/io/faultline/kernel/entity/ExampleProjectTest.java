@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.File;
 import java.io.IOException;
@@ -45,12 +47,28 @@ class ExampleProjectTest {
                 .contains(readmeCodeBlock("xml\n").indent(2).replace("  \n", "\n"));
     }
 
-    @Test
-    void theProjectUsesTheCurrentVersion() throws IOException {
-        var version = firstMatch("<version>(.*?)</version>", Path.of("../pom.xml"));
-        assertThat(readmeCodeBlock("xml\n"))
-                .contains("faultline-kernel</artifactId><version>" + version + "<")
-                .contains("faultline-weaver</artifactId><version>" + version + "<");
+    /// These are for users to copy, so they cannot refer to the version of the build.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "simulation-kernel/README.md",
+                "docs/guide/junit.md",
+                "docs/examples/entities/pom.xml",
+                "docs/examples/extensions/pom.xml",
+                "docs/examples/extensions/build.gradle.kts"
+            })
+    void everyExampleUsesTheCurrentVersion(String file) throws IOException {
+        var version = firstMatch("<revision>(.*?)</revision>", Path.of("../pom.xml"));
+        var mention =
+                Pattern.compile(
+                        "(?:faultline-\\w+</artifactId><version>|<faultline.version>|val faultline"
+                                + " = \")([^<$\"]+)");
+
+        assertThat(
+                        mention.matcher(Files.readString(Path.of("..", file)))
+                                .results()
+                                .map(it -> it.group(1)))
+                .containsOnly(version);
     }
 
     /// The rest of the first code block that begins with a pattern.
