@@ -2,8 +2,8 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Outcome.Ending;
+import io.faultline.kernel.QueueKind;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -74,8 +74,8 @@ class FarFutureTest {
     void neverComes(String system) {
         var text = new Source("far.yaml", FRAME + system);
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(text, Map.of());
-        for (var agenda : Agenda.values()) {
-            var run = Run.of(scenario, new Run.Options("", "").on(agenda));
+        for (var queueKind : QueueKind.values()) {
+            var run = Run.of(scenario, new Run.Options("", "").on(queueKind));
             assertThat(run.failure()).isEmpty();
             assertThat(run.result().outcome().ending()).isEqualTo(Ending.END_TIME);
         }

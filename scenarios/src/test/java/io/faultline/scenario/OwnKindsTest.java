@@ -17,13 +17,13 @@ import io.faultline.report.goal.Reach;
 import io.faultline.report.invariant.OwnInvariant;
 import io.faultline.report.invariant.Rules;
 import io.faultline.report.invariant.Violation;
-import io.faultline.report.metric.Fold;
+import io.faultline.report.metric.Accumulator;
 import io.faultline.report.metric.Most;
 import io.faultline.report.metric.OwnPeak;
 import io.faultline.report.metric.OwnShare;
 import io.faultline.report.metric.Ratio;
-import io.faultline.report.metric.Sieve;
 import io.faultline.report.metric.Tag;
+import io.faultline.report.metric.TagFilter;
 import io.faultline.scenario.definition.ScenarioException;
 import io.faultline.scenario.parse.ScenarioWriter;
 
@@ -110,12 +110,12 @@ class OwnKindsTest {
         }
 
         @Override
-        public Fold<Most> begin(Sieve sieve) {
+        public Accumulator<Most> begin(TagFilter filter) {
             var most = new long[1];
-            return Fold.of(
+            return Accumulator.of(
                     () -> new Most(most[0]),
                     entry -> {
-                        if (entry.what() instanceof Hummed hummed && sieve.takes(entry)) {
+                        if (entry.what() instanceof Hummed hummed && filter.takes(entry)) {
                             most[0] = Math.max(most[0], hummed.many());
                         }
                     },
@@ -124,7 +124,7 @@ class OwnKindsTest {
 
         @Override
         public Most of(Trace trace) {
-            return begin(Sieve.all(trace)).over(trace);
+            return begin(TagFilter.all(trace)).over(trace);
         }
     }
 

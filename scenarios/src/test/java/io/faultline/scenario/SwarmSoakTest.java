@@ -3,7 +3,7 @@ package io.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import io.faultline.kernel.Agenda;
+import io.faultline.kernel.QueueKind;
 import io.faultline.report.diagnosis.CertificateOracle;
 import io.faultline.report.invariant.Invariant;
 import io.faultline.report.verdict.Answer;
@@ -172,7 +172,7 @@ class SwarmSoakTest {
     }
 
     static void check(Scenario scenario) {
-        var run = Run.of(scenario, new Run.Options("", "").on(Agenda.HEAP));
+        var run = Run.of(scenario, new Run.Options("", "").on(QueueKind.HEAP));
         var result = run.result();
         assertThat(run.failure()).as("seed %d", scenario.seed()).isEmpty();
         assertThat(result.verdict().judgements())

@@ -88,9 +88,9 @@ class HoldTest {
     private final Actor bob = new Actor("bob");
     private final Warden warden = new Warden();
 
-    private List<String> run(Agenda agenda, Runnable setup) {
+    private List<String> run(QueueKind queueKind, Runnable setup) {
         simulation =
-                new Simulation(new Simulation.Settings(1, Long.MAX_VALUE, "this test", agenda));
+                new Simulation(new Simulation.Settings(1, Long.MAX_VALUE, "this test", queueKind));
         simulation.within(setup);
         simulation.runUntil(new SimTime(1000));
         return simulation.trace().stream()
@@ -113,10 +113,10 @@ class HoldTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatWaitedRunsAtTheReleaseInTheOrderOfItsTurnsAndAheadOfTheRest(Agenda agenda) {
+    void whatWaitedRunsAtTheReleaseInTheOrderOfItsTurnsAndAheadOfTheRest(QueueKind queueKind) {
         var said =
                 run(
-                        agenda,
+                        queueKind,
                         () -> {
                             at(10, 0, () -> warden.hold(ann));
                             at(50, 0, () -> warden.release(0));
@@ -142,10 +142,10 @@ class HoldTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatFollowsFromItComesAfterIt(Agenda agenda) {
+    void whatFollowsFromItComesAfterIt(QueueKind queueKind) {
         var said =
                 run(
-                        agenda,
+                        queueKind,
                         () -> {
                             at(10, 0, () -> warden.hold(ann));
                             at(50, 0, () -> warden.release(0));
@@ -158,11 +158,11 @@ class HoldTest {
     /// Her timers wait from 15 on; she cannot do it herself.
     @ParameterizedTest
     @EnumSource
-    void timersThatWaitCanBeCancelledAndRestarted(Agenda agenda) {
+    void timersThatWaitCanBeCancelledAndRestarted(QueueKind queueKind) {
         var cat = new Actor("cat");
         var said =
                 run(
-                        agenda,
+                        queueKind,
                         () -> {
                             at(5, () -> ann.begin(10, "cancelled"));
                             at(5, () -> cat.begin(10, "restarted"));
@@ -178,10 +178,10 @@ class HoldTest {
 
     @ParameterizedTest
     @EnumSource
-    void aHoldWithinAHoldGoesOnHolding(Agenda agenda) {
+    void aHoldWithinAHoldGoesOnHolding(QueueKind queueKind) {
         var said =
                 run(
-                        agenda,
+                        queueKind,
                         () -> {
                             at(10, 0, () -> warden.hold(ann));
                             at(20, 0, () -> warden.hold(ann));
@@ -195,10 +195,10 @@ class HoldTest {
 
     @ParameterizedTest
     @EnumSource
-    void releasingTwiceIsReleasingOnce(Agenda agenda) {
+    void releasingTwiceIsReleasingOnce(QueueKind queueKind) {
         var said =
                 run(
-                        agenda,
+                        queueKind,
                         () -> {
                             at(10, 0, () -> warden.hold(ann));
                             at(15, () -> ann.say("one"));
@@ -210,10 +210,10 @@ class HoldTest {
 
     @ParameterizedTest
     @EnumSource
-    void anEventThatIsSuspendedGoesOnWhenItMay(Agenda agenda) {
+    void anEventThatIsSuspendedGoesOnWhenItMay(QueueKind queueKind) {
         var said =
                 run(
-                        agenda,
+                        queueKind,
                         () -> {
                             var channel = new Channel<String>("belt");
                             at(5, () -> ann.take(channel));
@@ -226,10 +226,10 @@ class HoldTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsNeverReleasedNeverRunsAndIsStillToRun(Agenda agenda) {
+    void whatIsNeverReleasedNeverRunsAndIsStillToRun(QueueKind queueKind) {
         var said =
                 run(
-                        agenda,
+                        queueKind,
                         () -> {
                             at(10, 0, () -> warden.hold(ann));
                             at(15, () -> ann.say("one"));
@@ -240,11 +240,11 @@ class HoldTest {
 
     @ParameterizedTest
     @EnumSource
-    void aHoldOfOneOwnerIsNotAskedAboutTheEventsOfAnother(Agenda agenda) {
+    void aHoldOfOneOwnerIsNotAskedAboutTheEventsOfAnother(QueueKind queueKind) {
         var asked = new ArrayList<>();
         var said =
                 run(
-                        agenda,
+                        queueKind,
                         () -> {
                             simulation.hold(Function.identity(), ann, asked::add);
                             at(15, () -> ann.say("held"));

@@ -249,10 +249,10 @@ class SimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Agenda.class)
-    void whatWouldBeAfterTheEndOfTimeIsNeverRun(Agenda agenda) {
+    @EnumSource(QueueKind.class)
+    void whatWouldBeAfterTheEndOfTimeIsNeverRun(QueueKind queueKind) {
         var simulation =
-                new Simulation(new Simulation.Settings(1, Long.MAX_VALUE, "again", agenda));
+                new Simulation(new Simulation.Settings(1, Long.MAX_VALUE, "again", queueKind));
         var actor = new Actor("a");
         simulation.within(() -> {
             Kronos.after(5, () -> actor.again(Long.MAX_VALUE - 2));
@@ -269,12 +269,12 @@ class SimulationTest {
     }
 
     @Test
-    void theAgendaChangesNothing() {
+    void theQueueKindChangesNothing() {
         var hashes = new java.util.HashSet<Long>();
         var fingerprints = new java.util.HashSet<String>();
-        for (var agenda : Agenda.values()) {
+        for (var queueKind : QueueKind.values()) {
             var simulation =
-                    new Simulation(new Simulation.Settings(1, Long.MAX_VALUE, "again", agenda));
+                    new Simulation(new Simulation.Settings(1, Long.MAX_VALUE, "again", queueKind));
             var actor = new Actor("a");
             simulation.within(() -> {
                 for (int i = 0; i < 500; i++) {

@@ -25,14 +25,14 @@ final class AvailabilityMetrics {
 
     /// Measures the fraction of shards considered healthy, averaged over the time from the first
     /// observation to the last.
-    static Supplier<Ratio> healthyFraction(Sieve sieve) {
-        var time = new WeightedTime(sieve);
+    static Supplier<Ratio> healthyFraction(TagFilter filter) {
+        var time = new WeightedTime(filter);
         var placed = new HashSet<PartitionId>();
         var unhealthy = new HashSet<PartitionId>();
-        var course = sieve.course();
+        var course = filter.course();
         course.on(PartitionPlaced.class)
                 .then((entry, placing) -> {
-                    if (sieve.isAt(placing.partition())) {
+                    if (filter.isAt(placing.partition())) {
                         placed.add(placing.partition());
                     }
                     time.be(entry, placed.size() - unhealthy.size(), placed.size());
@@ -59,9 +59,9 @@ final class AvailabilityMetrics {
     /// Toueg and Aguilera, 2002), from the first observation to the last. False suspicions that are
     /// still open count up to the end of the run. A shard that is up again but still awaits its
     /// recovery also counts as a mistake of the coordinator.
-    static Supplier<Ratio> measureQueryAccuracy(Sieve sieve) {
-        var accuracy = new Accuracy(sieve);
-        var course = sieve.course();
+    static Supplier<Ratio> measureQueryAccuracy(TagFilter filter) {
+        var accuracy = new Accuracy(filter);
+        var course = filter.course();
         course.on(PartitionPlaced.class).then(accuracy::placed);
         course.on(PartitionDown.class)
                 .then((entry, it) -> accuracy.updateShard(entry, it.partition()));
@@ -83,18 +83,18 @@ final class AvailabilityMetrics {
         private final Set<PartitionId> downShards = new HashSet<>();
         private final Set<PartitionId> falselySuspected = new HashSet<>();
         private final Set<PartitionId> consideredUnhealthy = new HashSet<>();
-        private final Sieve sieve;
+        private final TagFilter filter;
         private final Truth truth;
         private final WeightedTime time;
 
-        Accuracy(Sieve sieve) {
-            this.sieve = sieve;
-            truth = sieve.course().truth();
-            time = new WeightedTime(sieve);
+        Accuracy(TagFilter filter) {
+            this.filter = filter;
+            truth = filter.course().truth();
+            time = new WeightedTime(filter);
         }
 
         void placed(Trace.Entry entry, PartitionPlaced placing) {
-            if (sieve.isAt(placing.partition())) {
+            if (filter.isAt(placing.partition())) {
                 placed.add(placing.partition());
             }
             recordLevel(entry);
@@ -120,10 +120,10 @@ final class AvailabilityMetrics {
 
     /// Measures the fraction of time in which shards serve no client: they are down, cut off,
     /// declared failed or paused for a recovery. Both slow and overeager detectors increase it.
-    static Supplier<Ratio> unavailableFraction(Sieve sieve) {
-        var out = new Out(sieve);
-        var course = sieve.course();
-        course.on(PartitionPlaced.class, (entry, it) -> sieve.isAt(it.partition()))
+    static Supplier<Ratio> unavailableFraction(TagFilter filter) {
+        var out = new Out(filter);
+        var course = filter.course();
+        course.on(PartitionPlaced.class, (entry, it) -> filter.isAt(it.partition()))
                 .then((entry, it) ->
                         out.updateMembership(entry, out.placedShards, it.partition(), true));
         course.on(PartitionDown.class)
@@ -151,8 +151,8 @@ final class AvailabilityMetrics {
         private final WeightedTime time;
         private boolean areOperationsPaused;
 
-        Out(Sieve sieve) {
-            time = new WeightedTime(sieve);
+        Out(TagFilter filter) {
+            time = new WeightedTime(filter);
         }
 
         void updateMembership(
@@ -177,13 +177,13 @@ final class AvailabilityMetrics {
     }
 
     /// Measures the peak number of deferred recoveries.
-    static Supplier<Most> peakQueued(Sieve sieve) {
+    static Supplier<Most> peakQueued(TagFilter filter) {
         var queue = new HashSet<PartitionId>();
-        var peak = new PeakTracker(sieve);
-        var course = sieve.course();
+        var peak = new PeakTracker(filter);
+        var course = filter.course();
         course.on(Queued.class)
                 .then((entry, it) -> {
-                    if (sieve.isAt(it.partition())) {
+                    if (filter.isAt(it.partition())) {
                         queue.add(it.partition());
                     }
                     peak.reach(entry, queue.size());
@@ -204,11 +204,11 @@ final class AvailabilityMetrics {
     }
 
     /// Measures the peak number of suspected or failed shards.
-    static Supplier<Most> peakUnhealthy(Sieve sieve) {
+    static Supplier<Most> peakUnhealthy(TagFilter filter) {
         var unhealthy = new HashSet<PartitionId>();
-        var peak = new PeakTracker(sieve);
-        var course = sieve.course();
-        course.on(StatusChanged.class, (entry, change) -> sieve.isAt(change.partition()))
+        var peak = new PeakTracker(filter);
+        var course = filter.course();
+        course.on(StatusChanged.class, (entry, change) -> filter.isAt(change.partition()))
                 .then((entry, change) -> {
                     setMembership(
                             unhealthy, change.partition(), change.to() != PartitionStatus.HEALTHY);

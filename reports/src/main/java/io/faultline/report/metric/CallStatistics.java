@@ -14,57 +14,57 @@ final class CallStatistics {
     private int entriesRead = -1;
 
     /// The calls of the selected clients and operations, in any phase.
-    private List<ResponseWait> selectedCalls(Sieve sieve) {
-        var trace = sieve.trace();
+    private List<ResponseWait> selectedCalls(TagFilter filter) {
+        var trace = filter.trace();
         if (entriesRead != trace.size()) {
             entriesRead = trace.size();
             calls =
                     ResponseWait.in(
-                            sieve.course().clientHistory().timedCalls(sieve.end().nanos()),
-                            sieve.end(),
-                            sieve.isOver());
+                            filter.course().clientHistory().timedCalls(filter.end().nanos()),
+                            filter.end(),
+                            filter.isOver());
         }
-        if (sieve.value(Tag.NODE).isEmpty() && sieve.value(Tag.OPERATION).isEmpty()) {
+        if (filter.value(Tag.NODE).isEmpty() && filter.value(Tag.OPERATION).isEmpty()) {
             return calls;
         }
         return calls.stream()
-                .filter(call -> sieve.is(Tag.NODE, call.client()))
-                .filter(call -> sieve.is(Tag.OPERATION, call.operation()))
+                .filter(call -> filter.is(Tag.NODE, call.client()))
+                .filter(call -> filter.is(Tag.OPERATION, call.operation()))
                 .toList();
     }
 
     /// A call belongs to the phase of its invocation, so one that hangs cannot leave that phase.
-    List<ResponseWait> callsInvokedInPhase(Sieve sieve) {
-        var selected = selectedCalls(sieve);
-        if (sieve.isWhole()) {
+    List<ResponseWait> callsInvokedInPhase(TagFilter filter) {
+        var selected = selectedCalls(filter);
+        if (filter.isWhole()) {
             return selected;
         }
-        return selected.stream().filter(call -> sieve.takes(call.from())).toList();
+        return selected.stream().filter(call -> filter.takes(call.from())).toList();
     }
 
-    Samples latencySamples(Sieve sieve) {
+    Samples latencySamples(TagFilter filter) {
         var samples = new Samples();
-        callsInvokedInPhase(sieve)
+        callsInvokedInPhase(filter)
                 .forEach(call -> samples.add(call.until().nanos() - call.from().nanos()));
         return samples;
     }
 
-    Tally countCalls(Sieve sieve, Ending ending) {
+    Tally countCalls(TagFilter filter, Ending ending) {
         long count = 0;
-        for (var call : callsInvokedInPhase(sieve)) {
-            count += call.endingBy(sieve.stated().end()) == ending ? 1 : 0;
+        for (var call : callsInvokedInPhase(filter)) {
+            count += call.endingBy(filter.stated().end()) == ending ? 1 : 0;
         }
         return new Tally(count);
     }
 
-    Ratio errorRate(Sieve sieve) {
-        long failed = countCalls(sieve, Ending.FAILED).count();
-        return new Ratio(failed, failed + countCalls(sieve, Ending.ANSWERED).count());
+    Ratio errorRate(TagFilter filter) {
+        long failed = countCalls(filter, Ending.FAILED).count();
+        return new Ratio(failed, failed + countCalls(filter, Ending.ANSWERED).count());
     }
 
     /// The periods in which any call is waiting, divided at each response.
-    Samples responseGaps(Sieve sieve) {
-        var selected = selectedCalls(sieve);
+    Samples responseGaps(TagFilter filter) {
+        var selected = selectedCalls(filter);
         var responses = new long[selected.size()];
         int count = 0;
         for (var call : selected) {
@@ -83,10 +83,10 @@ final class CallStatistics {
                 until = Math.max(until, selected.get(call++).until().nanos());
             }
             while (next < count && responses[next] <= until) {
-                addIfPositive(sieve.overlap(from, responses[next]), gaps);
+                addIfPositive(filter.overlap(from, responses[next]), gaps);
                 from = Math.max(from, responses[next++]);
             }
-            addIfPositive(sieve.overlap(from, until), gaps);
+            addIfPositive(filter.overlap(from, until), gaps);
         }
         return gaps;
     }

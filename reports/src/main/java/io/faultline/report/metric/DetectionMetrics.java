@@ -22,23 +22,23 @@ final class DetectionMetrics {
 
     private DetectionMetrics() {}
 
-    static Supplier<Samples> suspicionLatency(Sieve sieve) {
-        return measureDetectionLatency(PartitionStatus.SUSPECTED, Tag.SUSPICION, sieve);
+    static Supplier<Samples> suspicionLatency(TagFilter filter) {
+        return measureDetectionLatency(PartitionStatus.SUSPECTED, Tag.SUSPICION, filter);
     }
 
-    static Supplier<Samples> failureLatency(Sieve sieve) {
-        return measureDetectionLatency(PartitionStatus.FAILED, Tag.FAILURE, sieve);
+    static Supplier<Samples> failureLatency(TagFilter filter) {
+        return measureDetectionLatency(PartitionStatus.FAILED, Tag.FAILURE, filter);
     }
 
     private static Supplier<Samples> measureDetectionLatency(
-            PartitionStatus to, Tag reason, Sieve sieve) {
+            PartitionStatus to, Tag reason, TagFilter filter) {
         var samples = new Samples();
-        var truth = sieve.course().truth();
+        var truth = filter.course().truth();
         onTransitionTo(
                 to,
-                sieve,
+                filter,
                 (entry, change) -> {
-                    if (matches(sieve, entry, change, reason)) {
+                    if (matches(filter, entry, change, reason)) {
                         truth.onset(change)
                                 .ifPresent(onset -> samples.add(entry.time().nanos() - onset));
                     }
@@ -46,22 +46,23 @@ final class DetectionMetrics {
         return () -> samples;
     }
 
-    static Supplier<Tally> countFalseSuspicions(Sieve sieve) {
-        return falseTransitions(PartitionStatus.SUSPECTED, Tag.SUSPICION, sieve);
+    static Supplier<Tally> countFalseSuspicions(TagFilter filter) {
+        return falseTransitions(PartitionStatus.SUSPECTED, Tag.SUSPICION, filter);
     }
 
-    static Supplier<Tally> countFalseFailures(Sieve sieve) {
-        return falseTransitions(PartitionStatus.FAILED, Tag.FAILURE, sieve);
+    static Supplier<Tally> countFalseFailures(TagFilter filter) {
+        return falseTransitions(PartitionStatus.FAILED, Tag.FAILURE, filter);
     }
 
-    private static Supplier<Tally> falseTransitions(PartitionStatus to, Tag reason, Sieve sieve) {
+    private static Supplier<Tally> falseTransitions(
+            PartitionStatus to, Tag reason, TagFilter filter) {
         var count = new long[1];
-        var truth = sieve.course().truth();
+        var truth = filter.course().truth();
         onTransitionTo(
                 to,
-                sieve,
+                filter,
                 (entry, change) -> {
-                    if (truth.onset(change).isEmpty() && matches(sieve, entry, change, reason)) {
+                    if (truth.onset(change).isEmpty() && matches(filter, entry, change, reason)) {
                         count[0]++;
                     }
                 });
@@ -69,20 +70,20 @@ final class DetectionMetrics {
     }
 
     private static void onTransitionTo(
-            PartitionStatus to, Sieve sieve, BiConsumer<Trace.Entry, StatusChanged> reader) {
-        var course = sieve.course();
+            PartitionStatus to, TagFilter filter, BiConsumer<Trace.Entry, StatusChanged> reader) {
+        var course = filter.course();
         course.on(StatusChanged.class, (_, change) -> change.to() == to)
                 .then((entry, change) -> reader.accept(entry, change));
     }
 
     private static boolean matches(
-            Sieve sieve, Trace.Entry entry, StatusChanged change, Tag reason) {
-        return sieve.takes(entry, change.partition()) && sieve.is(reason, change.reason());
+            TagFilter filter, Trace.Entry entry, StatusChanged change, Tag reason) {
+        return filter.takes(entry, change.partition()) && filter.is(reason, change.reason());
     }
 
     /// Measures the time from SUSPECTED to FAILED. Withdrawn and still open suspicions are omitted.
-    static Supplier<Samples> confirmationLatency(Sieve sieve) {
-        var course = sieve.course();
+    static Supplier<Samples> confirmationLatency(TagFilter filter) {
+        var course = filter.course();
         var samples = new Samples();
         var suspected = new HashMap<PartitionId, Long>();
         course.on(StatusChanged.class)
@@ -92,7 +93,7 @@ final class DetectionMetrics {
                         suspected.put(change.partition(), entry.time().nanos());
                     } else if (change.to() == PartitionStatus.FAILED
                             && since != null
-                            && matches(sieve, entry, change, Tag.FAILURE)) {
+                            && matches(filter, entry, change, Tag.FAILURE)) {
                         samples.add(entry.time().nanos() - since);
                     }
                 });
@@ -104,8 +105,8 @@ final class DetectionMetrics {
 
     /// Measures the duration of false suspicions (T_M of Chen, Toueg and Aguilera, *On the quality
     /// of service of failure detectors*, 2002). Those still open when the run ends are omitted.
-    static Supplier<Samples> mistakeDurations(Sieve sieve) {
-        var course = sieve.course();
+    static Supplier<Samples> mistakeDurations(TagFilter filter) {
+        var course = filter.course();
         var samples = new Samples();
         var truth = course.truth();
         var mistakes = new HashMap<PartitionId, Mistake>();
@@ -113,14 +114,14 @@ final class DetectionMetrics {
                 (entry, partition) -> {
                     var mistake = mistakes.remove(partition);
                     if (mistake != null
-                            && sieve.takes(entry, partition)
-                            && sieve.is(Tag.SUSPICION, mistake.reason())) {
+                            && filter.takes(entry, partition)
+                            && filter.is(Tag.SUSPICION, mistake.reason())) {
                         samples.add(entry.time().nanos() - mistake.since());
                     }
                 };
         onTransitionTo(
                 PartitionStatus.SUSPECTED,
-                sieve,
+                filter,
                 (entry, change) -> {
                     if (truth.onset(change).isEmpty()) {
                         mistakes.put(
@@ -130,7 +131,7 @@ final class DetectionMetrics {
                 });
         onTransitionTo(
                 PartitionStatus.HEALTHY,
-                sieve,
+                filter,
                 (entry, change) -> over.accept(entry, change.partition()));
         course.on(PartitionDown.class).then((entry, down) -> over.accept(entry, down.partition()));
         return () -> samples;
@@ -139,18 +140,18 @@ final class DetectionMetrics {
     /// Measures the time between false suspicions (T_MR of Chen, Toueg and Aguilera, 2002). The
     /// intervals before the first and after the last are censored and omitted, so short runs make
     /// detectors look worse than they are.
-    static Supplier<Samples> mistakeRecurrence(Sieve sieve) {
+    static Supplier<Samples> mistakeRecurrence(TagFilter filter) {
         var samples = new Samples();
-        var truth = sieve.course().truth();
+        var truth = filter.course().truth();
         var last = new HashMap<PartitionId, Long>();
         onTransitionTo(
                 PartitionStatus.SUSPECTED,
-                sieve,
+                filter,
                 (entry, change) -> {
                     if (truth.onset(change).isEmpty()) {
                         long now = entry.time().nanos();
                         var before = last.put(change.partition(), now);
-                        if (before != null && matches(sieve, entry, change, Tag.SUSPICION)) {
+                        if (before != null && matches(filter, entry, change, Tag.SUSPICION)) {
                             samples.add(now - before);
                         }
                     }
@@ -160,18 +161,18 @@ final class DetectionMetrics {
 
     /// Counts shards that were declared failed during a stall that then ended by itself, as defined
     /// by `UnnecessaryFailureTracker`.
-    static Supplier<Tally> unnecessaryFailures(Sieve sieve) {
+    static Supplier<Tally> unnecessaryFailures(TagFilter filter) {
         var count = new long[1];
         var taken = new HashSet<Integer>();
         onTransitionTo(
                 PartitionStatus.FAILED,
-                sieve,
+                filter,
                 (entry, change) -> {
-                    if (matches(sieve, entry, change, Tag.FAILURE)) {
+                    if (matches(filter, entry, change, Tag.FAILURE)) {
                         taken.add(entry.index());
                     }
                 });
-        sieve.course()
+        filter.course()
                 .unnecessaryFailures()
                 .onUnnecessaryFailure(
                         (_, declared) -> count[0] += taken.contains(declared.index()) ? 1 : 0);
@@ -180,9 +181,9 @@ final class DetectionMetrics {
 
     /// Measures false suspicions per day of shard uptime (λ_M of Chen, Toueg and Aguilera, 2002).
     /// Even a count of zero gives an upper bound, which tightens with the uptime.
-    static Supplier<Frequency> measureMistakeRate(Sieve sieve) {
-        var mistakes = countFalseSuspicions(sieve);
-        var accuracy = AvailabilityMetrics.measureQueryAccuracy(sieve);
+    static Supplier<Frequency> measureMistakeRate(TagFilter filter) {
+        var mistakes = countFalseSuspicions(filter);
+        var accuracy = AvailabilityMetrics.measureQueryAccuracy(filter);
         return () -> new Frequency(mistakes.get().count(), accuracy.get().of());
     }
 }

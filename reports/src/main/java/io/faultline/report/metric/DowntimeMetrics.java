@@ -21,9 +21,9 @@ final class DowntimeMetrics {
     private DowntimeMetrics() {}
 
     /// How long members that stopped themselves served no client.
-    static Supplier<Samples> selfStopDowntime(Sieve sieve) {
-        var away = new IntervalTracker<NodeId>(sieve, (node, _) -> sieve.is(Tag.NODE, node));
-        var course = sieve.course();
+    static Supplier<Samples> selfStopDowntime(TagFilter filter) {
+        var away = new IntervalTracker<NodeId>(filter, (node, _) -> filter.is(Tag.NODE, node));
+        var course = filter.course();
         course.on(SelfStopped.class, (_, stopped) -> stopped.reaction().refusal() == Refusal.ALL)
                 .then((entry, stopped) -> away.update(stopped.node(), true, entry));
         course.on(MemberReturned.class)
@@ -32,10 +32,10 @@ final class DowntimeMetrics {
     }
 
     /// Measures how long no shard was running a job.
-    static Supplier<Samples> jobDowntime(Sieve sieve) {
-        var idle = new IntervalTracker<String>(sieve, (_, _) -> true);
+    static Supplier<Samples> jobDowntime(TagFilter filter) {
+        var idle = new IntervalTracker<String>(filter, (_, _) -> true);
         Map<String, Integer> doing = new HashMap<>(); // looked up, never iterated
-        var course = sieve.course();
+        var course = filter.course();
         course.on(JobStopped.class)
                 .then((entry, stopped) -> {
                     // Initially, one shard runs each job.
@@ -53,16 +53,16 @@ final class DowntimeMetrics {
 
     /// Measures, from poll to poll, how long a monitor reported the system as not healthy. A period
     /// that lasts to the end of the run is omitted.
-    static Supplier<Samples> unhealthyDurations(Sieve sieve) {
+    static Supplier<Samples> unhealthyDurations(TagFilter filter) {
         var samples = new Samples();
         var spell = new Spell();
-        var course = sieve.course();
+        var course = filter.course();
         course.on(HealthSampled.class)
                 .then((entry, sample) -> {
                     if (sample.level() != HealthLevel.HEALTHY) {
                         spell.update(entry.time(), sample.level());
                     } else if (spell.since != null) {
-                        if (sieve.takes(entry) && sieve.is(Tag.LEVEL, spell.worstLevel)) {
+                        if (filter.takes(entry) && filter.is(Tag.LEVEL, spell.worstLevel)) {
                             samples.add(entry.time().since(spell.since).toNanos());
                         }
                         spell.since = null;

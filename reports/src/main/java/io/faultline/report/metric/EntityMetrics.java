@@ -68,23 +68,23 @@ public enum EntityMetrics implements Metric {
     }
 
     /// The samples for each value of its tag.
-    SortedMap<String, Samples> measureEach(Sieve sieve) {
+    SortedMap<String, Samples> measureEach(TagFilter filter) {
         var samples = new HashMap<String, Samples>();
         Function<String, Samples> named = name -> samples.computeIfAbsent(name, _ -> new Samples());
         ObjLongConsumer<String> add = (name, nanos) -> named.apply(name).add(nanos);
         switch (this) {
             case METHOD_LATENCY -> {
-                readMethodLatencies(sieve, add);
-                OmittedTraffic.in(sieve.trace()).ifPresent(it -> it.addLatenciesTo(named));
+                readMethodLatencies(filter, add);
+                OmittedTraffic.in(filter.trace()).ifPresent(it -> it.addLatenciesTo(named));
             }
-            case ROLE_VACANCY -> readVacancies(sieve, add);
+            case ROLE_VACANCY -> readVacancies(filter, add);
             case PHASE_LATENCY ->
-                    PhasePeriod.in(sieve.trace()).stream()
-                            .filter(it -> sieve.takes(it.end()))
+                    PhasePeriod.in(filter.trace()).stream()
+                            .filter(it -> filter.takes(it.end()))
                             .forEach(it -> add.accept(it.phase(), it.length().toNanos()));
             case CUSTOM_LATENCY -> {
-                for (var entry : sieve.trace().only(DurationMeasured.class)) {
-                    if (sieve.takes(entry) && entry.what() instanceof DurationMeasured it) {
+                for (var entry : filter.trace().only(DurationMeasured.class)) {
+                    if (filter.takes(entry) && entry.what() instanceof DurationMeasured it) {
                         add.accept(it.name(), it.duration().toNanos());
                     }
                 }
@@ -93,15 +93,15 @@ public enum EntityMetrics implements Metric {
         return new TreeMap<>(samples);
     }
 
-    private static void readMethodLatencies(Sieve sieve, ObjLongConsumer<String> add) {
+    private static void readMethodLatencies(TagFilter filter, ObjLongConsumer<String> add) {
         // A message goes by its type, unless its method is asked for.
-        var asked = sieve.value(Tag.METHOD).orElse("");
+        var asked = filter.value(Tag.METHOD).orElse("");
         BiFunction<String, Optional<String>, String> name =
                 (method, type) -> method.equals(asked) ? method : type.orElse(method);
         for (var entry :
-                sieve.trace()
+                filter.trace()
                         .only(MessageReceived.class, ResponseReceived.class, RpcTimedOut.class)) {
-            if (sieve.takes(entry)) {
+            if (filter.takes(entry)) {
                 switch (entry.what()) {
                     case MessageReceived it when !it.blocking() ->
                             add.accept(
@@ -127,16 +127,16 @@ public enum EntityMetrics implements Metric {
 
     /// A vacancy is truncated at the end of the run, so a role that no entity takes is vacant
     /// throughout.
-    private static void readVacancies(Sieve sieve, ObjLongConsumer<String> add) {
+    private static void readVacancies(TagFilter filter, ObjLongConsumer<String> add) {
         var held = new TreeMap<String, List<Interval>>();
-        sieve.value(Tag.ROLE).ifPresent(it -> held.put(it, new ArrayList<>()));
-        EntityRole.in(sieve.trace())
+        filter.value(Tag.ROLE).ifPresent(it -> held.put(it, new ArrayList<>()));
+        EntityRole.in(filter.trace())
                 .forEach(it ->
                         held.computeIfAbsent(it.role(), _ -> new ArrayList<>())
                                 .add(new Interval(it.from(), it.to())));
         held.forEach((role, periods) -> {
-            for (var vacancy : new Interval(0, sieve.end().nanos()).without(periods)) {
-                long nanos = sieve.overlap(vacancy.from(), vacancy.to());
+            for (var vacancy : new Interval(0, filter.end().nanos()).without(periods)) {
+                long nanos = filter.overlap(vacancy.from(), vacancy.to());
                 if (nanos > 0) {
                     add.accept(role, nanos);
                 }
@@ -170,11 +170,11 @@ public enum EntityMetrics implements Metric {
     }
 
     @Override
-    public Supplier<Samples> measure(Sieve sieve) {
+    public Supplier<Samples> measure(TagFilter filter) {
         return () ->
                 Samples.merge(
-                        measureEach(sieve).entrySet().stream()
-                                .filter(it -> sieve.is(tag, it.getKey()))
+                        measureEach(filter).entrySet().stream()
+                                .filter(it -> filter.is(tag, it.getKey()))
                                 .map(Map.Entry::getValue)
                                 .toList());
     }

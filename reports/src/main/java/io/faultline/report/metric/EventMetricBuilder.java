@@ -24,7 +24,7 @@ final class EventMetricBuilder<T> {
 
     @FunctionalInterface
     private interface Test<T> {
-        boolean matches(Sieve sieve, Trace.Entry entry, T seen);
+        boolean matches(TagFilter tagFilter, Trace.Entry entry, T seen);
     }
 
     private EventMetricBuilder(Class<T> observationType, List<Tag> tags, Test<T> test) {
@@ -35,7 +35,8 @@ final class EventMetricBuilder<T> {
 
     /// Selects observations that concern the run as a whole.
     static <T> EventMetricBuilder<T> selectAll(Class<T> kind) {
-        return new EventMetricBuilder<>(kind, Tag.OF_RUN, (sieve, entry, _) -> sieve.takes(entry));
+        return new EventMetricBuilder<>(
+                kind, Tag.OF_RUN, (tagFilter, entry, _) -> tagFilter.takes(entry));
     }
 
     /// Selects observations that concern one shard.
@@ -43,7 +44,7 @@ final class EventMetricBuilder<T> {
         return new EventMetricBuilder<>(
                 kind,
                 Tag.OF_PARTITION,
-                (sieve, entry, seen) -> sieve.takes(entry, partition.apply(seen)));
+                (tagFilter, entry, seen) -> tagFilter.takes(entry, partition.apply(seen)));
     }
 
     /// Keeps only the observations that match the predicate.
@@ -60,7 +61,7 @@ final class EventMetricBuilder<T> {
 
     /// Declares a tag whose value is read from the observation.
     EventMetricBuilder<T> taggedBy(Tag tag, Function<T, ?> value) {
-        filters.add((sieve, _, seen) -> sieve.is(tag, value.apply(seen)));
+        filters.add((tagFilter, _, seen) -> tagFilter.is(tag, value.apply(seen)));
         return taggedBy(tag);
     }
 
@@ -70,8 +71,8 @@ final class EventMetricBuilder<T> {
     }
 
     /// Starts [#count] on one run.
-    Supplier<Tally> in(Sieve sieve) {
-        return count().begin().apply(sieve);
+    Supplier<Tally> in(TagFilter tagFilter) {
+        return count().begin().apply(tagFilter);
     }
 
     /// Sums a number over the observations.
@@ -82,9 +83,9 @@ final class EventMetricBuilder<T> {
     private MetricDefinition<Tally> tallyWith(Function<long[], Consumer<T>> adding) {
         return MetricDefinition.ofCount(
                         List.copyOf(tags),
-                        sieve -> {
+                        tagFilter -> {
                             var sum = new long[1];
-                            subscribe(sieve, adding.apply(sum));
+                            subscribe(tagFilter, adding.apply(sum));
                             return () -> new Tally(sum[0]);
                         })
                 .requiring(observationType);
@@ -94,24 +95,25 @@ final class EventMetricBuilder<T> {
     MetricDefinition<Samples> sampleDuration(Function<T, Duration> span) {
         return MetricDefinition.ofLatency(
                         List.copyOf(tags),
-                        sieve -> {
+                        tagFilter -> {
                             var samples = new Samples();
-                            subscribe(sieve, seen -> samples.add(span.apply(seen).toNanos()));
+                            subscribe(tagFilter, seen -> samples.add(span.apply(seen).toNanos()));
                             return () -> samples;
                         })
                 .requiring(observationType);
     }
 
-    private void subscribe(Sieve sieve, Consumer<T> reader) {
-        var all = sieve.course().on(observationType);
-        if (sieve.isWhole() && filter == null) {
+    private void subscribe(TagFilter tagFilter, Consumer<T> reader) {
+        var all = tagFilter.course().on(observationType);
+        if (tagFilter.isWhole() && filter == null) {
             all.then((_, seen) -> reader.accept(seen)); // of most there are many
             return;
         }
         all.then((entry, seen) -> {
             if ((filter == null || filter.test(seen))
-                    && (sieve.isWhole()
-                            || filters.stream().allMatch(it -> it.matches(sieve, entry, seen)))) {
+                    && (tagFilter.isWhole()
+                            || filters.stream()
+                                    .allMatch(it -> it.matches(tagFilter, entry, seen)))) {
                 reader.accept(seen);
             }
         });

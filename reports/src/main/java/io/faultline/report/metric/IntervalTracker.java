@@ -16,15 +16,15 @@ import java.util.function.Supplier;
 /// @param <K> identifies the subject of the condition
 final class IntervalTracker<K> implements Supplier<Samples> {
 
-    private final Sieve sieve;
+    private final TagFilter tagFilter;
     private final BiPredicate<K, Trace.Entry> filter;
     private final Samples closedIntervals = new Samples();
     private final Map<K, Trace.Entry> openSince = new LinkedHashMap<>();
     private boolean includesZeroLength = true;
 
     /// @param filter selects intervals by their key and the trace entry that opened them
-    IntervalTracker(Sieve sieve, BiPredicate<K, Trace.Entry> filter) {
-        this.sieve = sieve;
+    IntervalTracker(TagFilter tagFilter, BiPredicate<K, Trace.Entry> filter) {
+        this.tagFilter = tagFilter;
         this.filter = filter;
     }
 
@@ -50,12 +50,12 @@ final class IntervalTracker<K> implements Supplier<Samples> {
     @Override
     public Samples get() {
         var all = Samples.merge(List.of(closedIntervals));
-        openSince.forEach((of, since) -> addIntervalSample(all, of, since, sieve.now()));
+        openSince.forEach((of, since) -> addIntervalSample(all, of, since, tagFilter.now()));
         return all;
     }
 
     private void addIntervalSample(Samples to, K of, Trace.Entry since, SimTime until) {
-        if (sieve.takes(until)
+        if (tagFilter.takes(until)
                 && filter.test(of, since)
                 && (includesZeroLength || until.isAfter(since.time()))) {
             to.add(until.since(since.time()).toNanos());

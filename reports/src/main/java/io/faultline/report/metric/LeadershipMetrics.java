@@ -22,12 +22,13 @@ final class LeadershipMetrics {
     private LeadershipMetrics() {}
 
     /// Counts candidacies. In protocols without voting, each new leader counts.
-    static Supplier<Tally> countElections(Sieve sieve) {
+    static Supplier<Tally> countElections(TagFilter filter) {
         var count = new long[1];
         var stood = new HashMap<NodeId, Long>(); // in which term last; never iterated
         BiConsumer<Trace.Entry, NodeId> counted =
-                (entry, node) -> count[0] += sieve.takes(entry) && sieve.is(Tag.NODE, node) ? 1 : 0;
-        var course = sieve.course();
+                (entry, node) ->
+                        count[0] += filter.takes(entry) && filter.is(Tag.NODE, node) ? 1 : 0;
+        var course = filter.course();
         course.on(VoteAsked.class, (_, asked) -> !asked.trial())
                 .then((entry, asked) -> {
                     stood.put(asked.node(), asked.term());
@@ -44,18 +45,18 @@ final class LeadershipMetrics {
     }
 
     /// Counts how often leadership passed to a different member.
-    static Supplier<Tally> leaderChanges(Sieve sieve) {
+    static Supplier<Tally> leaderChanges(TagFilter filter) {
         var count = new long[1];
         var last = new NodeId[1];
-        var course = sieve.course();
+        var course = filter.course();
         course.on(LeaderElected.class)
                 .then((entry, elected) -> {
                     var before = last[0];
                     last[0] = elected.node();
                     if (before != null
                             && !before.equals(elected.node())
-                            && sieve.takes(entry)
-                            && sieve.is(Tag.NODE, elected.node())) {
+                            && filter.takes(entry)
+                            && filter.is(Tag.NODE, elected.node())) {
                         count[0]++;
                     }
                 });
@@ -63,13 +64,13 @@ final class LeadershipMetrics {
     }
 
     /// Counts the terms that had a leader or a candidate.
-    static Supplier<Tally> countTerms(Sieve sieve) {
+    static Supplier<Tally> countTerms(TagFilter filter) {
         var count = new long[1];
         var begun = new HashSet<Long>();
         BiConsumer<Trace.Entry, Long> began =
                 (entry, term) ->
-                        count[0] += term > 0 && begun.add(term) && sieve.takes(entry) ? 1 : 0;
-        var course = sieve.course();
+                        count[0] += term > 0 && begun.add(term) && filter.takes(entry) ? 1 : 0;
+        var course = filter.course();
         course.on(VoteAsked.class)
                 .then((entry, asked) -> began.accept(entry, asked.trial() ? 0 : asked.term()));
         course.on(LeaderElected.class)
@@ -79,22 +80,22 @@ final class LeadershipMetrics {
 
     /// Measures leaderless time: from the start of the run, or the actual start of the fault that
     /// removes the leader, until a majority follows a new leader or the old one is back.
-    static Supplier<Samples> leaderlessTime(Sieve sieve) {
-        var gap = new Gap(sieve);
-        var leaders = sieve.course().leaders();
+    static Supplier<Samples> leaderlessTime(TagFilter filter) {
+        var gap = new Gap(filter);
+        var leaders = filter.course().leaders();
         leaders.onChange(entry -> gap.update(entry, leaders.majorityLeader().isPresent()));
         return gap::snapshot;
     }
 
     /// Tracks the current leaderless period. Every run starts in one.
     private static final class Gap {
-        private final Sieve sieve;
+        private final TagFilter filter;
         private final Samples samples = new Samples();
         private SimTime since = SimTime.ZERO;
         private boolean isCounted;
 
-        Gap(Sieve sieve) {
-            this.sieve = sieve;
+        Gap(TagFilter filter) {
+            this.filter = filter;
         }
 
         void update(Trace.Entry entry, boolean isLed) {
@@ -112,22 +113,22 @@ final class LeadershipMetrics {
         Samples snapshot() {
             var all = Samples.merge(List.of(samples));
             if (isCounted) {
-                addGapSample(all, sieve.now());
+                addGapSample(all, filter.now());
             }
             return all;
         }
 
         private void addGapSample(Samples to, SimTime until) {
-            if (until.isAfter(since) && sieve.takes(until)) {
+            if (until.isAfter(since) && filter.takes(until)) {
                 to.add(until.since(since).toNanos());
             }
         }
     }
 
     /// Measures the time between commits, under any leader.
-    static Supplier<Samples> measureCommitGaps(Sieve sieve) {
-        var gaps = new IntervalTracker<Class<?>>(sieve, (_, _) -> true);
-        var course = sieve.course();
+    static Supplier<Samples> measureCommitGaps(TagFilter filter) {
+        var gaps = new IntervalTracker<Class<?>>(filter, (_, _) -> true);
+        var course = filter.course();
         course.on(EntryCommitted.class)
                 .then((entry, _) -> {
                     gaps.update(EntryCommitted.class, false, entry);
@@ -138,13 +139,13 @@ final class LeadershipMetrics {
 
     /// Measures the time from the first installation of a view to the first installation of the
     /// next. The last view is omitted.
-    static Supplier<Samples> viewLifetimes(Sieve sieve) {
+    static Supplier<Samples> viewLifetimes(TagFilter filter) {
         var samples = new Samples();
         var last = new Newest();
-        var course = sieve.course();
+        var course = filter.course();
         course.on(ViewInstalled.class, (_, installed) -> installed.view() > last.viewNumber)
                 .then((entry, installed) -> {
-                    if (sieve.takes(entry)) {
+                    if (filter.takes(entry)) {
                         samples.add(entry.time().since(last.since).toNanos());
                     }
                     last.viewNumber = installed.view();

@@ -57,13 +57,13 @@ public final class Measuring {
     ///
     /// @param frame may be null if it is the whole
     public void add(Part part, Frame frame) {
-        found.computeIfAbsent(part.name(), _ -> part.metric().measure(sieve(part, frame)));
+        found.computeIfAbsent(part.name(), _ -> part.metric().measure(filter(part, frame)));
     }
 
     /// A latency covers the whole run, because the longest ones end only when it has gone on.
-    private Sieve sieve(Part part, Frame frame) {
+    private TagFilter filter(Part part, Frame frame) {
         var covered = part.metric().isLatency() ? StatedTime.WHOLE_RUN : StatedTime.in(trace);
-        return Sieve.of(part.tags(), course(part), frame, covered, calls);
+        return TagFilter.of(part.tags(), course(part), frame, covered, calls);
     }
 
     /// Adds the metrics of client calls, with a latency for each operation and phase that has
@@ -118,7 +118,7 @@ public final class Measuring {
     /// Adds the latencies of a finished run of entities, for each method, role and name.
     public void addEntities(List<EntityMetrics> metrics, Frame frame) {
         for (var metric : metrics) {
-            var parts = metric.measureEach(sieve(new Part(metric, Map.of()), frame));
+            var parts = metric.measureEach(filter(new Part(metric, Map.of()), frame));
             found.put(metric.key(), () -> Samples.merge(List.copyOf(parts.values())));
             parts.forEach((value, samples) -> found.put(metric.part(value).name(), () -> samples));
         }
@@ -131,7 +131,7 @@ public final class Measuring {
     }
 
     private List<ResponseWait> callsOf(Part part, Frame frame) {
-        return calls.callsInvokedInPhase(sieve(part, frame));
+        return calls.callsInvokedInPhase(filter(part, frame));
     }
 
     private Course course(Part part) {

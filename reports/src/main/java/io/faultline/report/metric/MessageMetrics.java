@@ -19,39 +19,39 @@ final class MessageMetrics {
 
     private MessageMetrics() {}
 
-    static Supplier<Tally> countDelivered(Sieve sieve) {
+    static Supplier<Tally> countDelivered(TagFilter filter) {
         var count = new long[1];
-        onDelivery(sieve, (many, _) -> count[0] += many);
-        OmittedTraffic.in(sieve.trace()).ifPresent(it -> count[0] += it.deliveries());
+        onDelivery(filter, (many, _) -> count[0] += many);
+        OmittedTraffic.in(filter.trace()).ifPresent(it -> count[0] += it.deliveries());
         return () -> new Tally(count[0]);
     }
 
     /// Samples message delays. Each aggregated message counts with the mean delay of its second.
-    static Supplier<Samples> measureDelays(Sieve sieve) {
+    static Supplier<Samples> measureDelays(TagFilter filter) {
         var samples = new Samples();
         onDelivery(
-                sieve,
+                filter,
                 (many, delay) -> {
                     for (int i = 0; i < many; i++) {
                         samples.add(delay.toNanos());
                     }
                 });
-        OmittedTraffic.in(sieve.trace()).ifPresent(it -> it.addDelaysTo(samples));
+        OmittedTraffic.in(filter.trace()).ifPresent(it -> it.addDelaysTo(samples));
         return () -> samples;
     }
 
-    private static void onDelivery(Sieve sieve, BiConsumer<Integer, Duration> reader) {
-        var course = sieve.course();
+    private static void onDelivery(TagFilter filter, BiConsumer<Integer, Duration> reader) {
+        var course = filter.course();
         course.on(MessageDelivered.class)
                 .then((entry, it) -> {
-                    if (sieve.takes(entry, it.message(), it.from(), it.to())) {
+                    if (filter.takes(entry, it.message(), it.from(), it.to())) {
                         reader.accept(1, it.delay());
                     }
                 });
         BiConsumer<Trace.Entry, Received> ofEntities =
                 (entry, it) -> {
                     if (!it.from().equals(entry.actor())
-                            && sieve.takes(
+                            && filter.takes(
                                     entry,
                                     MessageKind.OWN,
                                     new NodeId(it.from()),
@@ -63,7 +63,7 @@ final class MessageMetrics {
         course.on(ResponseReceived.class).then(ofEntities::accept);
         course.on(MessagesArrived.class)
                 .then((entry, it) -> {
-                    if (sieve.takes(entry, it.message(), it.from(), it.to())) {
+                    if (filter.takes(entry, it.message(), it.from(), it.to())) {
                         reader.accept(it.count(), it.delay());
                     }
                 });

@@ -65,15 +65,15 @@ public sealed interface Metric permits Metrics, ProgramMetrics, EntityMetrics, O
 
     /// Begins to measure a run, or a part of it.
     ///
-    /// @param sieve what counts
+    /// @param filter what counts
     /// @return what was found so far; it may be asked for again, when more was read
-    Supplier<? extends Measurement> measure(Sieve sieve);
+    Supplier<? extends Measurement> measure(TagFilter filter);
 
     /// Measures a run.
     default Measurement of(Trace trace) {
-        var sieve = Sieve.all(trace);
-        var found = measure(sieve);
-        sieve.course().read();
+        var filter = TagFilter.all(trace);
+        var found = measure(filter);
+        filter.course().read();
         return found.get();
     }
 

@@ -20,33 +20,36 @@ record MetricDefinition<M extends Measurement>(
         Family family,
         List<Tag> tags,
         Class<?> kind,
-        Function<Sieve, Supplier<M>> begin,
+        Function<TagFilter, Supplier<M>> begin,
         boolean isDrawn) {
 
-    private MetricDefinition(Family family, List<Tag> tags, Function<Sieve, Supplier<M>> begin) {
+    private MetricDefinition(
+            Family family, List<Tag> tags, Function<TagFilter, Supplier<M>> begin) {
         this(family, tags, Observation.class, begin, true);
     }
 
     static MetricDefinition<Samples> ofLatency(
-            List<Tag> tags, Function<Sieve, Supplier<Samples>> begin) {
+            List<Tag> tags, Function<TagFilter, Supplier<Samples>> begin) {
         return new MetricDefinition<>(Family.LATENCY, tags, begin);
     }
 
-    static MetricDefinition<Tally> ofCount(List<Tag> tags, Function<Sieve, Supplier<Tally>> begin) {
+    static MetricDefinition<Tally> ofCount(
+            List<Tag> tags, Function<TagFilter, Supplier<Tally>> begin) {
         return new MetricDefinition<>(Family.COUNT, tags, begin);
     }
 
-    static MetricDefinition<Most> ofPeak(List<Tag> tags, Function<Sieve, Supplier<Most>> begin) {
+    static MetricDefinition<Most> ofPeak(
+            List<Tag> tags, Function<TagFilter, Supplier<Most>> begin) {
         return new MetricDefinition<>(Family.PEAK, tags, begin);
     }
 
     static MetricDefinition<Ratio> fraction(
-            List<Tag> tags, Function<Sieve, Supplier<Ratio>> begin) {
+            List<Tag> tags, Function<TagFilter, Supplier<Ratio>> begin) {
         return new MetricDefinition<>(Family.SHARE, tags, begin);
     }
 
     static MetricDefinition<Frequency> ofRate(
-            List<Tag> tags, Function<Sieve, Supplier<Frequency>> begin) {
+            List<Tag> tags, Function<TagFilter, Supplier<Frequency>> begin) {
         return new MetricDefinition<>(Family.RATE, tags, begin);
     }
 
@@ -56,12 +59,12 @@ record MetricDefinition<M extends Measurement>(
     }
 
     /// The same metric, completed by the requests that have not ended and so left no observation.
-    MetricDefinition<M> withUnanswered(BiFunction<Sieve, Supplier<M>, Supplier<M>> completion) {
+    MetricDefinition<M> withUnanswered(BiFunction<TagFilter, Supplier<M>, Supplier<M>> completion) {
         return new MetricDefinition<>(
                 family,
                 tags,
                 PartitionPlaced.class,
-                sieve -> completion.apply(sieve, begin.apply(sieve)),
+                filter -> completion.apply(filter, begin.apply(filter)),
                 isDrawn);
     }
 

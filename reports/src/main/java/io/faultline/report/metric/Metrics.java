@@ -180,7 +180,7 @@ public enum Metrics implements Metric {
                     + " `request.latency`",
             selectAll(OperationCompleted.class, OperationCompleted::partition)
                     .sampleDuration(OperationCompleted::latency)
-                    .withUnanswered((sieve, it) -> RequestMetrics.latency(sieve, it, true))),
+                    .withUnanswered((filter, it) -> RequestMetrics.latency(filter, it, true))),
     UNHEALTHY_DURATION(
             "time from a monitor poll that finds a problem to the next poll that finds none;"
                     + " excludes problems that last until the end of the run",
@@ -220,7 +220,7 @@ public enum Metrics implements Metric {
                 + " end counts with its age, if that exceeds `expect.slo` or all other samples",
             selectAll(RequestAnswered.class, RequestAnswered::partition)
                     .sampleDuration(RequestAnswered::latency)
-                    .withUnanswered((sieve, it) -> RequestMetrics.latency(sieve, it, false))),
+                    .withUnanswered((filter, it) -> RequestMetrics.latency(filter, it, false))),
     BREAKER_DURATION(
             "time from when a client circuit breaker opens until it closes or the run ends,"
                     + " including trial requests in between",
@@ -539,17 +539,17 @@ public enum Metrics implements Metric {
             "machine failures that were avoided because the node had moved away in time",
             ofCount(
                             Tag.and(OF_RUN, NODE),
-                            sieve ->
+                            filter ->
                                     PredictionStatistics.subscribe(
-                                            sieve, seen -> new Tally(seen.avoidedFailures())))
+                                            filter, seen -> new Tally(seen.avoidedFailures())))
                     .requiring(PredictionObserved.class)),
     WASTED_MOVES(
             "times a node moved off a machine that did not fail",
             ofCount(
                             Tag.and(OF_RUN, NODE),
-                            sieve ->
+                            filter ->
                                     PredictionStatistics.subscribe(
-                                            sieve, seen -> new Tally(seen.wastedMoves())))
+                                            filter, seen -> new Tally(seen.wastedMoves())))
                     .requiring(PredictionObserved.class)),
     FALSE_INCIDENTS(
             "times a peer detected a problem with other peers although both it and they were"
@@ -625,7 +625,7 @@ public enum Metrics implements Metric {
     private static MetricDefinition<Samples> phaseLatency(RecoveryPhase phase) {
         return ofLatency(
                         Tag.and(OF_FAULT, OUTCOME, BY),
-                        sieve -> RecoveryMetrics.phaseLatency(phase, sieve))
+                        filter -> RecoveryMetrics.phaseLatency(phase, filter))
                 .withoutChart();
     }
 
@@ -634,9 +634,9 @@ public enum Metrics implements Metric {
             ToLongFunction<PredictionStatistics> of) {
         return fraction(
                         Tag.and(OF_RUN, NODE),
-                        sieve ->
+                        filter ->
                                 PredictionStatistics.subscribe(
-                                        sieve,
+                                        filter,
                                         it -> new Ratio(it.avoidedFailures(), of.applyAsLong(it))))
                 .requiring(PredictionObserved.class);
     }
@@ -667,15 +667,15 @@ public enum Metrics implements Metric {
     }
 
     @Override
-    public Supplier<? extends Measurement> measure(Sieve sieve) {
-        if (sieve.isOfPrograms() && this == REQUESTS_ANSWERED) {
-            return () -> sieve.calls().countCalls(sieve, ResponseWait.Ending.ANSWERED);
+    public Supplier<? extends Measurement> measure(TagFilter filter) {
+        if (filter.isOfPrograms() && this == REQUESTS_ANSWERED) {
+            return () -> filter.calls().countCalls(filter, ResponseWait.Ending.ANSWERED);
         }
-        if (sieve.isOfPrograms() && this == REQUESTS_FAILED) {
-            return () -> sieve.calls().countCalls(sieve, ResponseWait.Ending.FAILED);
+        if (filter.isOfPrograms() && this == REQUESTS_FAILED) {
+            return () -> filter.calls().countCalls(filter, ResponseWait.Ending.FAILED);
         }
-        return sieve.course().has(measure.kind())
-                ? measure.begin().apply(sieve)
+        return filter.course().has(measure.kind())
+                ? measure.begin().apply(filter)
                 : measure.family()::nothing;
     }
 }

@@ -34,8 +34,8 @@ public final class NeedlessFailovers {
     /// Null if there has been none, or its node has crashed or stopped since.
     private NodeId leader;
 
-    private NeedlessFailovers(Sieve sieve) {
-        var course = sieve.course();
+    private NeedlessFailovers(TagFilter filter) {
+        var course = filter.course();
         var truth = course.truth();
         course.on(PartitionPlaced.class)
                 .then((_, it) -> shardsByNode.putIfAbsent(it.node(), it.partition()));
@@ -50,7 +50,7 @@ public final class NeedlessFailovers {
                                     && !outages.containsKey(change.partition());
                     if (change.to() == PartitionStatus.FAILED
                             && !isScripted
-                            && sieve.takes(entry, change.partition())) {
+                            && filter.takes(entry, change.partition())) {
                         onFailover(change.partition(), entry);
                     }
                 });
@@ -59,7 +59,7 @@ public final class NeedlessFailovers {
                     if (leader != null
                             && !leader.equals(elected.node())
                             && shardsByNode.containsKey(leader)
-                            && sieve.takes(entry, shardsByNode.get(leader))) {
+                            && filter.takes(entry, shardsByNode.get(leader))) {
                         onFailover(shardsByNode.get(leader), entry);
                     }
                     leader = elected.node();
@@ -68,14 +68,14 @@ public final class NeedlessFailovers {
 
     /// The declarations and elections of a model, or of entities as shards.
     public static List<Trace.Entry> in(Trace trace) {
-        var sieve = Sieve.all(trace);
-        var failovers = new NeedlessFailovers(sieve);
-        sieve.course().read();
+        var filter = TagFilter.all(trace);
+        var failovers = new NeedlessFailovers(filter);
+        filter.course().read();
         return failovers.found;
     }
 
-    static Supplier<Tally> count(Sieve sieve) {
-        var failovers = new NeedlessFailovers(sieve);
+    static Supplier<Tally> count(TagFilter filter) {
+        var failovers = new NeedlessFailovers(filter);
         return () -> new Tally(failovers.found.size());
     }
 

@@ -30,12 +30,12 @@ public sealed interface OwnMetric<M extends Measurement> extends Metric
 
     /// Starts measuring a run incrementally. By default, [#of] is called again each time the value
     /// is read. A metric with tags must override this and skip whatever the filter rejects.
-    default Fold<M> begin(Sieve sieve) {
-        return Fold.anew(() -> of(sieve.stated().truncate(sieve.trace())));
+    default Accumulator<M> begin(TagFilter filter) {
+        return Accumulator.anew(() -> of(filter.stated().truncate(filter.trace())));
     }
 
     @Override
-    default Supplier<M> measure(Sieve sieve) {
-        return begin(sieve).in(sieve);
+    default Supplier<M> measure(TagFilter filter) {
+        return begin(filter).in(filter);
     }
 }

@@ -7,20 +7,20 @@ import io.faultline.kernel.Trace;
 /// counts in it.
 final class PeakTracker {
 
-    private final Sieve sieve;
+    private final TagFilter filter;
     private long now;
     private long most;
     private SimTime since = SimTime.ZERO;
 
-    /// @param sieve which time counts
-    PeakTracker(Sieve sieve) {
-        this.sieve = sieve;
+    /// @param filter which time counts
+    PeakTracker(TagFilter filter) {
+        this.filter = filter;
     }
 
     /// From this entry on the number is another.
     void reach(Trace.Entry entry, long number) {
         most = mostUntil(entry.time());
-        if (number > now && sieve.takes(entry)) {
+        if (number > now && filter.takes(entry)) {
             most = Math.max(most, number);
         }
         now = number;
@@ -28,10 +28,10 @@ final class PeakTracker {
     }
 
     private long mostUntil(SimTime time) {
-        return sieve.overlap(since.nanos(), time.nanos()) > 0 ? Math.max(most, now) : most;
+        return filter.overlap(since.nanos(), time.nanos()) > 0 ? Math.max(most, now) : most;
     }
 
     Most most() {
-        return new Most(mostUntil(sieve.now()));
+        return new Most(mostUntil(filter.now()));
     }
 }

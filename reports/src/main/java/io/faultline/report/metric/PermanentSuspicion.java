@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /// sample is 0 if the shard was already falsely suspected when it went down.
 final class PermanentSuspicion {
 
-    private final Sieve sieve;
+    private final TagFilter filter;
     private final Truth truth;
     private final Samples finalLatencies = new Samples();
     private final Map<PartitionId, Long> faultStarts = new HashMap<>();
@@ -30,17 +30,17 @@ final class PermanentSuspicion {
     // Latencies of suspicions that may yet be withdrawn.
     private final Map<PartitionId, Long> provisionalLatencies = new HashMap<>();
 
-    private PermanentSuspicion(Sieve sieve) {
-        var course = sieve.course();
-        this.sieve = sieve;
+    private PermanentSuspicion(TagFilter filter) {
+        var course = filter.course();
+        this.filter = filter;
         truth = course.truth();
         course.on(PartitionDown.class).then(this::onShardDown);
         course.on(PartitionUp.class).then((_, up) -> onShardUp(up.partition()));
         course.on(StatusChanged.class).then(this::onStatusChanged);
     }
 
-    static Supplier<Samples> subscribe(Sieve sieve) {
-        return new PermanentSuspicion(sieve)::snapshot;
+    static Supplier<Samples> subscribe(TagFilter filter) {
+        return new PermanentSuspicion(filter)::snapshot;
     }
 
     private Samples snapshot() {
@@ -83,8 +83,8 @@ final class PermanentSuspicion {
     }
 
     private void recordProvisional(Trace.Entry entry, PartitionId partition, long latency) {
-        if (sieve.takes(entry, partition)
-                && sieve.is(Tag.SUSPICION, suspicionReasons.get(partition))) {
+        if (filter.takes(entry, partition)
+                && filter.is(Tag.SUSPICION, suspicionReasons.get(partition))) {
             provisionalLatencies.put(partition, latency);
         }
     }

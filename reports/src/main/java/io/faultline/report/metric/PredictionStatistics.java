@@ -23,34 +23,34 @@ import java.util.function.Supplier;
 /// wasted moves (false positives).
 final class PredictionStatistics {
 
-    private final Sieve sieve;
+    private final TagFilter filter;
 
     // Per node, the moves that no failure has followed yet, and whether the filter selects each.
     private final SortedMap<String, Deque<Boolean>> movesByNode = new TreeMap<>();
     private int avoidedFailures;
     private int missedFailures;
 
-    private PredictionStatistics(Sieve sieve) {
-        this.sieve = sieve;
+    private PredictionStatistics(TagFilter filter) {
+        this.filter = filter;
     }
 
     /// Subscribes to a run and derives a measurement from the counts.
     static <M extends Measurement> Supplier<M> subscribe(
-            Sieve sieve, Function<PredictionStatistics, M> found) {
-        var seen = new PredictionStatistics(sieve);
-        sieve.course().on(PredictionObserved.class).then(seen::onPredictionEvent);
+            TagFilter filter, Function<PredictionStatistics, M> found) {
+        var seen = new PredictionStatistics(filter);
+        filter.course().on(PredictionObserved.class).then(seen::onPredictionEvent);
         return () -> found.apply(seen);
     }
 
     /// Measures the time from the start of a move to the failure that it avoided.
-    static Supplier<Samples> leadTime(Sieve sieve) {
+    static Supplier<Samples> leadTime(TagFilter filter) {
         var samples = new Samples();
         var begun = new HashMap<NodeId, SimTime>(); // never iterated
-        var course = sieve.course();
+        var course = filter.course();
         course.on(MoveBegun.class).then((entry, it) -> begun.put(it.node(), entry.time()));
         course.on(
                         FailureAvoided.class,
-                        (entry, it) -> sieve.takes(entry) && sieve.is(Tag.NODE, it.node()))
+                        (entry, it) -> filter.takes(entry) && filter.is(Tag.NODE, it.node()))
                 .then((entry, it) ->
                         samples.add(entry.time().since(begun.get(it.node())).toNanos()));
         return () -> samples;
@@ -73,7 +73,7 @@ final class PredictionStatistics {
     }
 
     private boolean isSelected(Trace.Entry entry, NodeId node) {
-        return sieve.takes(entry) && sieve.is(Tag.NODE, node);
+        return filter.takes(entry) && filter.is(Tag.NODE, node);
     }
 
     /// Failures of machines that their nodes had left in time.

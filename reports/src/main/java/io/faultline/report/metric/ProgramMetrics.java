@@ -28,11 +28,11 @@ public enum ProgramMetrics implements Metric {
             "time from a program's call until its response. A failed call counts as if it were"
                     + " retried: until the client's next call of that operation succeeds. A call"
                     + " that never returns counts until its client or the run ends",
-            ofLatency(Tag.OF_CALL, sieve -> () -> sieve.calls().latencySamples(sieve))),
+            ofLatency(Tag.OF_CALL, filter -> () -> filter.calls().latencySamples(filter))),
     SUCCESS_GAP(
             "time during which programs wait for a response, or retry failed calls, and no call"
                     + " succeeds; its maximum is the longest outage. Excludes idle time",
-            ofLatency(Tag.OF_CALL, sieve -> () -> sieve.calls().responseGaps(sieve))),
+            ofLatency(Tag.OF_CALL, filter -> () -> filter.calls().responseGaps(filter))),
     ERROR_RATE(
             "fraction of calls that were refused, had no answer, or had been pending for 10 s or"
                 + " more when their client or the stated phases ended; in a model, the fraction of"
@@ -44,13 +44,13 @@ public enum ProgramMetrics implements Metric {
                 + " attempt. Excludes the traffic among replicas",
             ofLatency(
                     List.of(Tag.DURING, Tag.FROM, Tag.TO, Tag.ATTEMPT),
-                    sieve -> () -> attempts(sieve))),
+                    filter -> () -> attempts(filter))),
     VISIBILITY_LATENCY(
             "time from the acknowledgement of a declared client's write until its `list` has it,"
                 + " and likewise its `copy`. A write that never appears counts until the last read."
                 + " Measured if writes are seen to be deferred, or if a threshold, goal or cost"
                 + " names it. A write belongs to the phase of its acknowledgement",
-            ofLatency(List.of(Tag.DURING, Tag.NODE), sieve -> () -> visibility(sieve))),
+            ofLatency(List.of(Tag.DURING, Tag.NODE), filter -> () -> visibility(filter))),
 
     LINES_PRINTED(
             "lines that programs printed; measured only if a threshold, goal or cost names it",
@@ -65,12 +65,12 @@ public enum ProgramMetrics implements Metric {
         this.measure = measure;
     }
 
-    private static Supplier<Ratio> errorRate(Sieve sieve) {
-        if (sieve.isOfPrograms() || !sieve.course().has(PartitionPlaced.class)) {
-            return () -> sieve.calls().errorRate(sieve);
+    private static Supplier<Ratio> errorRate(TagFilter filter) {
+        if (filter.isOfPrograms() || !filter.course().has(PartitionPlaced.class)) {
+            return () -> filter.calls().errorRate(filter);
         }
-        var failed = Metrics.REQUESTS_FAILED.measure(sieve);
-        var answered = Metrics.REQUESTS_ANSWERED.measure(sieve);
+        var failed = Metrics.REQUESTS_FAILED.measure(filter);
+        var answered = Metrics.REQUESTS_ANSWERED.measure(filter);
         return () -> {
             long errors = ((Tally) failed.get()).count();
             return new Ratio(errors, errors + ((Tally) answered.get()).count());
@@ -102,46 +102,47 @@ public enum ProgramMetrics implements Metric {
                 Map.of(Tag.FROM, caller, Tag.TO, callee, Tag.ATTEMPT, Kind.name(outcome)));
     }
 
-    private static Samples attempts(Sieve sieve) {
+    private static Samples attempts(TagFilter filter) {
         var samples = new Samples();
-        sieve.course().clientHistory().requests().dependencies().stream()
+        filter.course().clientHistory().requests().dependencies().stream()
                 .filter(it -> !it.isAmongReplicas())
                 .filter(it ->
-                        sieve.is(Tag.FROM, it.caller()) || sieve.is(Tag.FROM, it.series().caller()))
+                        filter.is(Tag.FROM, it.caller())
+                                || filter.is(Tag.FROM, it.series().caller()))
                 .filter(it ->
-                        sieve.is(Tag.TO, it.callee()) || sieve.is(Tag.TO, it.series().callee()))
-                .flatMap(it -> it.series().attempts(sieve.end().nanos()))
+                        filter.is(Tag.TO, it.callee()) || filter.is(Tag.TO, it.series().callee()))
+                .flatMap(it -> it.series().attempts(filter.end().nanos()))
                 .filter(it ->
-                        sieve.is(Tag.ATTEMPT, it.outcome())
-                                && sieve.takes(new SimTime(it.sentAt())))
+                        filter.is(Tag.ATTEMPT, it.outcome())
+                                && filter.takes(new SimTime(it.sentAt())))
                 .forEach(it -> samples.add(it.latencyNanos()));
         return samples;
     }
 
-    private static Samples visibility(Sieve sieve) {
+    private static Samples visibility(TagFilter filter) {
         var samples = new Samples();
-        var history = sieve.course().clientHistory();
+        var history = filter.course().clientHistory();
         history.requests().listings().stream()
                 .map(Listing::client)
                 .distinct()
-                .filter(it -> sieve.is(Tag.NODE, it))
-                .flatMap(it -> WriteVisibility.of(it, history, sieve.end().nanos()).stream())
+                .filter(it -> filter.is(Tag.NODE, it))
+                .flatMap(it -> WriteVisibility.of(it, history, filter.end().nanos()).stream())
                 .filter(WriteVisibility::isWatched)
                 .flatMap(it -> it.load().stream())
-                .filter(it -> sieve.takes(new SimTime(it.acknowledgedAt())))
+                .filter(it -> filter.takes(new SimTime(it.acknowledgedAt())))
                 .forEach(it -> samples.add(it.delayNanos()));
         return samples;
     }
 
-    private static Supplier<Tally> printedLines(Sieve sieve) {
+    private static Supplier<Tally> printedLines(TagFilter filter) {
         var count = new long[1];
         Predicate<String> isMeant =
-                sieve.value(Tag.LINE).map(RegexLiteral::predicateFor).orElse(_ -> true);
-        sieve.course()
+                filter.value(Tag.LINE).map(RegexLiteral::predicateFor).orElse(_ -> true);
+        filter.course()
                 .on(Printed.class)
                 .then((entry, printed) -> {
-                    if (sieve.takes(entry)
-                            && sieve.is(Tag.NODE, entry.actor())
+                    if (filter.takes(entry)
+                            && filter.is(Tag.NODE, entry.actor())
                             && isMeant.test(printed.line())) {
                         count[0]++;
                     }
@@ -170,7 +171,7 @@ public enum ProgramMetrics implements Metric {
     }
 
     @Override
-    public Supplier<? extends Measurement> measure(Sieve sieve) {
-        return measure.begin().apply(sieve);
+    public Supplier<? extends Measurement> measure(TagFilter filter) {
+        return measure.begin().apply(filter);
     }
 }

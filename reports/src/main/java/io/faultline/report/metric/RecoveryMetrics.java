@@ -21,13 +21,13 @@ final class RecoveryMetrics {
 
     /// Measures how long shards stay failed, including lock waits, pauses and failed attempts.
     /// Shards that are still failed when the run ends are omitted.
-    static Supplier<Samples> measureTimeToRecover(Sieve sieve) {
-        if (sieve.phase().isPresent()) {
-            return phaseLatency(sieve.phase().get(), sieve);
+    static Supplier<Samples> measureTimeToRecover(TagFilter filter) {
+        if (filter.phase().isPresent()) {
+            return phaseLatency(filter.phase().get(), filter);
         }
         var samples = new Samples();
         var failedAt = new HashMap<PartitionId, Long>();
-        var course = sieve.course();
+        var course = filter.course();
         course.on(StatusChanged.class)
                 .then((entry, change) -> {
                     if (change.to() == PartitionStatus.FAILED) {
@@ -36,8 +36,8 @@ final class RecoveryMetrics {
                         var since = failedAt.remove(change.partition());
                         if (since != null
                                 && change.to() == PartitionStatus.HEALTHY
-                                && sieve.takes(entry, change.partition())
-                                && sieve.is(Tag.HEALING, change.reason())) {
+                                && filter.takes(entry, change.partition())
+                                && filter.is(Tag.HEALING, change.reason())) {
                             samples.add(entry.time().nanos() - since);
                         }
                     }
@@ -46,18 +46,18 @@ final class RecoveryMetrics {
     }
 
     /// Measures how long attempts spent in a phase, whether they completed it or failed in it.
-    static Supplier<Samples> phaseLatency(RecoveryPhase phase, Sieve sieve) {
+    static Supplier<Samples> phaseLatency(RecoveryPhase phase, TagFilter filter) {
         var samples = new Samples();
         var since = new HashMap<PartitionId, Long>();
-        var course = sieve.course();
+        var course = filter.course();
         course.on(PhaseEntered.class)
                 .then((entry, next) -> {
                     var partition = next.partition();
                     var began = since.remove(partition);
                     boolean failed = next.phase() == RecoveryPhase.FAILED;
                     if (began != null
-                            && sieve.takes(entry, partition)
-                            && sieve.is(Tag.OUTCOME, failed ? "failed" : "succeeded")) {
+                            && filter.takes(entry, partition)
+                            && filter.is(Tag.OUTCOME, failed ? "failed" : "succeeded")) {
                         samples.add(entry.time().nanos() - began);
                     }
                     if (next.phase() == phase) {
@@ -69,29 +69,29 @@ final class RecoveryMetrics {
 
     /// Counts attempts when they enter their first phase. An attempt that fails earlier, because
     /// in-flight operations did not drain, is counted when it ends.
-    static Supplier<Tally> countAttempts(Sieve sieve) {
+    static Supplier<Tally> countAttempts(TagFilter filter) {
         var count = new long[1];
         var open = new HashSet<PartitionId>();
-        var course = sieve.course();
+        var course = filter.course();
         course.on(PhaseEntered.class, (_, entered) -> entered.phase() == RecoveryPhase.DETECTING)
                 .then((entry, entered) -> {
-                    count[0] += sieve.takes(entry, entered.partition()) ? 1 : 0;
+                    count[0] += filter.takes(entry, entered.partition()) ? 1 : 0;
                     open.add(entered.partition());
                 });
         course.on(AttemptFinished.class)
                 .then((entry, finished) -> {
                     boolean begun = open.remove(finished.partition());
-                    count[0] += begun || !sieve.takes(entry, finished.partition()) ? 0 : 1;
+                    count[0] += begun || !filter.takes(entry, finished.partition()) ? 0 : 1;
                 });
         return () -> new Tally(count[0]);
     }
 
-    static Supplier<Ratio> successRate(Sieve sieve) {
-        var finished = selectAll(AttemptFinished.class, AttemptFinished::partition).in(sieve);
+    static Supplier<Ratio> successRate(TagFilter filter) {
+        var finished = selectAll(AttemptFinished.class, AttemptFinished::partition).in(filter);
         var succeeded =
                 selectAll(AttemptFinished.class, AttemptFinished::partition)
                         .where(AttemptFinished::succeeded)
-                        .in(sieve);
+                        .in(filter);
         return () -> new Ratio(succeeded.get().count(), finished.get().count());
     }
 }

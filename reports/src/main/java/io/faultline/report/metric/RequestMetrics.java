@@ -28,12 +28,12 @@ final class RequestMetrics {
     private RequestMetrics() {}
 
     /// Counts the requests that failed, or that count as failed when the run ends.
-    static Supplier<Tally> failures(Sieve sieve, Supplier<Tally> ended) {
+    static Supplier<Tally> failures(TagFilter filter, Supplier<Tally> ended) {
         return () ->
                 new Tally(
                         ended.get().count()
-                                + (sieve.is(Tag.GIVING_UP, FailureCause.TIMED_OUT)
-                                        ? unanswered(sieve, UnansweredRequests::failed).count()
+                                + (filter.is(Tag.GIVING_UP, FailureCause.TIMED_OUT)
+                                        ? unanswered(filter, UnansweredRequests::failed).count()
                                         : 0));
     }
 
@@ -43,9 +43,9 @@ final class RequestMetrics {
     ///
     /// @param ofOperations whether the requests of clients without a timeout are meant
     static Supplier<Samples> latency(
-            Sieve sieve, Supplier<Samples> answered, boolean ofOperations) {
+            TagFilter filter, Supplier<Samples> answered, boolean ofOperations) {
         return () -> {
-            var unanswered = UnansweredRequests.in(sieve.trace());
+            var unanswered = UnansweredRequests.in(filter.trace());
             var ended = answered.get();
             long slo = unanswered.slo().toNanos();
             long inFlight = ended.isEmpty() ? slo : Math.min(slo, ended.percentile(100));
@@ -53,7 +53,7 @@ final class RequestMetrics {
                     unanswered.open().stream()
                             .filter(it ->
                                     it.isOperation() == ofOperations
-                                            && takes(sieve, unanswered, it))
+                                            && takes(filter, unanswered, it))
                             .mapToLong(it -> unanswered.age(it).toNanos())
                             .filter(age -> age > inFlight)
                             .toArray();
@@ -67,43 +67,44 @@ final class RequestMetrics {
     }
 
     private static Stream<OpenRequest> unanswered(
-            Sieve sieve, Function<UnansweredRequests, List<OpenRequest>> which) {
-        var unanswered = UnansweredRequests.in(sieve.trace());
-        return which.apply(unanswered).stream().filter(it -> takes(sieve, unanswered, it));
+            TagFilter filter, Function<UnansweredRequests, List<OpenRequest>> which) {
+        var unanswered = UnansweredRequests.in(filter.trace());
+        return which.apply(unanswered).stream().filter(it -> takes(filter, unanswered, it));
     }
 
     /// A request that is still waiting belongs to every phase that it has waited in.
-    private static boolean takes(Sieve sieve, UnansweredRequests unanswered, OpenRequest request) {
-        return sieve.overlap(request.since().nanos(), unanswered.end().nanos()) > 0
-                && sieve.takes(request.partition());
+    private static boolean takes(
+            TagFilter filter, UnansweredRequests unanswered, OpenRequest request) {
+        return filter.overlap(request.since().nanos(), unanswered.end().nanos()) > 0
+                && filter.takes(request.partition());
     }
 
     /// Counts client attempts, including retries. They are counted when the request or the run
     /// ends.
-    static Supplier<Tally> attemptCount(Sieve sieve) {
+    static Supplier<Tally> attemptCount(TagFilter filter) {
         var count = new long[1];
-        onAttempts(sieve, attempts -> count[0] += attempts);
+        onAttempts(filter, attempts -> count[0] += attempts);
         return () ->
                 new Tally(
                         count[0]
-                                + unanswered(sieve, UnansweredRequests::overdue)
+                                + unanswered(filter, UnansweredRequests::overdue)
                                         .mapToLong(OpenRequest::attempts)
                                         .sum());
     }
 
     /// Measures the fraction r of attempts that are retries. Load amplification is 1 / (1 - r).
-    static Supplier<Ratio> retryFraction(Sieve sieve) {
+    static Supplier<Ratio> retryFraction(TagFilter filter) {
         var repeated = new long[1];
         var sent = new long[1];
         onAttempts(
-                sieve,
+                filter,
                 attempts -> {
                     sent[0] += attempts;
                     repeated[0] += Math.max(0, attempts - 1);
                 });
         return () -> {
             var waiting =
-                    unanswered(sieve, UnansweredRequests::overdue)
+                    unanswered(filter, UnansweredRequests::overdue)
                             .filter(it -> !it.isOperation())
                             .mapToLong(OpenRequest::attempts)
                             .summaryStatistics();
@@ -113,33 +114,33 @@ final class RequestMetrics {
         };
     }
 
-    private static void onAttempts(Sieve sieve, IntConsumer reader) {
-        var course = sieve.course();
+    private static void onAttempts(TagFilter filter, IntConsumer reader) {
+        var course = filter.course();
         course.on(RequestAnswered.class)
                 .then((entry, answered) -> {
-                    if (sieve.takes(entry, answered.partition())) {
+                    if (filter.takes(entry, answered.partition())) {
                         reader.accept(answered.attempts());
                     }
                 });
         course.on(RequestFailed.class)
                 .then((entry, failed) -> {
-                    if (sieve.takes(entry, failed.partition())) {
+                    if (filter.takes(entry, failed.partition())) {
                         reader.accept(failed.attempts());
                     }
                 });
     }
 
     /// Measures the fraction of responses that arrived after the client had stopped waiting.
-    static Supplier<Ratio> lateResponseFraction(Sieve sieve) {
-        var late = selectAll(AnswerUnwanted.class, AnswerUnwanted::partition).in(sieve);
-        var inTime = selectAll(RequestAnswered.class, RequestAnswered::partition).in(sieve);
+    static Supplier<Ratio> lateResponseFraction(TagFilter filter) {
+        var late = selectAll(AnswerUnwanted.class, AnswerUnwanted::partition).in(filter);
+        var inTime = selectAll(RequestAnswered.class, RequestAnswered::partition).in(filter);
         return () -> new Ratio(late.get().count(), late.get().count() + inTime.get().count());
     }
 
     /// Counts operations that shards rejected or shed.
-    static Supplier<Tally> rejectedOperations(Sieve sieve) {
-        var rejected = selectAll(OperationRejected.class, OperationRejected::partition).in(sieve);
-        var shed = selectAll(RequestShed.class, RequestShed::partition).in(sieve);
+    static Supplier<Tally> rejectedOperations(TagFilter filter) {
+        var rejected = selectAll(OperationRejected.class, OperationRejected::partition).in(filter);
+        var shed = selectAll(RequestShed.class, RequestShed::partition).in(filter);
         return () -> new Tally(rejected.get().count() + shed.get().count());
     }
 
@@ -147,11 +148,11 @@ final class RequestMetrics {
     private record Breaker(PartitionId partition, NodeId clientNode) {}
 
     /// Measures how long circuit breakers took to close again, including half-open trials.
-    static Supplier<Samples> breakerOpenTime(Sieve sieve) {
+    static Supplier<Samples> breakerOpenTime(TagFilter filter) {
         var open =
                 new IntervalTracker<Breaker>(
-                        sieve, (breaker, since) -> sieve.isAt(breaker.partition()));
-        var course = sieve.course();
+                        filter, (breaker, since) -> filter.isAt(breaker.partition()));
+        var course = filter.course();
         course.on(BreakerChanged.class)
                 .then((entry, changed) ->
                         open.update(

@@ -14,9 +14,9 @@ final class SplitBrainMetrics {
 
     /// Measures how long two mutually unreachable handlers both believed they had a quorum, each
     /// having given up on a shard that the other had not.
-    static Supplier<Samples> measureDualPrimaryTime(Sieve sieve) {
-        var both = new IntervalTracker<Pair>(sieve, (pair, _) -> sieve.is(Tag.HANDLERS, pair));
-        var handlers = sieve.course().handlers();
+    static Supplier<Samples> measureDualPrimaryTime(TagFilter filter) {
+        var both = new IntervalTracker<Pair>(filter, (pair, _) -> filter.is(Tag.HANDLERS, pair));
+        var handlers = filter.course().handlers();
         handlers.onChange(entry ->
                 handlers.pairs()
                         .forEach(pair -> both.update(pair, handlers.areBothPrimary(pair), entry)));
@@ -24,17 +24,17 @@ final class SplitBrainMetrics {
     }
 
     /// Counts how often two handlers' views of the shards diverged.
-    static Supplier<Tally> countViewDisagreements(Sieve sieve) {
+    static Supplier<Tally> countViewDisagreements(TagFilter filter) {
         var count = new long[1];
         var disagreeing = new HashSet<Pair>();
-        var handlers = sieve.course().handlers();
+        var handlers = filter.course().handlers();
         handlers.onChange(entry -> {
             for (var pair : handlers.pairs()) {
                 if (!handlers.disagree(pair)) {
                     disagreeing.remove(pair);
                 } else if (disagreeing.add(pair)
-                        && sieve.takes(entry)
-                        && sieve.is(Tag.HANDLERS, pair)) {
+                        && filter.takes(entry)
+                        && filter.is(Tag.HANDLERS, pair)) {
                     count[0]++;
                 }
             }
@@ -44,16 +44,16 @@ final class SplitBrainMetrics {
 
     /// Counts how often a handler would have recovered a shard that was up and that an unreachable
     /// handler had not given up on.
-    static Supplier<Tally> countConflictingRecoveries(Sieve sieve) {
+    static Supplier<Tally> countConflictingRecoveries(TagFilter filter) {
         var count = new long[1];
-        var course = sieve.course();
+        var course = filter.course();
         var handlers = course.handlers();
         course.onAll(QuorumJudged.class)
                 .then((entry, judged) -> {
                     if (judged.state() == 1
                             && handlers.belongsToAnother(judged.partition(), entry.actor())
-                            && sieve.takes(entry, judged.partition())
-                            && sieve.is(Tag.HANDLER, entry.actor())) {
+                            && filter.takes(entry, judged.partition())
+                            && filter.is(Tag.HANDLER, entry.actor())) {
                         count[0]++;
                     }
                 });

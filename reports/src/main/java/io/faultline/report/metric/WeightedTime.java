@@ -8,16 +8,16 @@ final class WeightedTime {
     // Microseconds, lest a thousand partitions overflow in a hundred days.
     private static final long NANOS = 1000;
 
-    private final Sieve sieve;
+    private final TagFilter filter;
     private long since;
     private long some;
     private long all;
     private long hits;
     private long of;
 
-    /// @param sieve which time counts
-    WeightedTime(Sieve sieve) {
-        this.sieve = sieve;
+    /// @param filter which time counts
+    WeightedTime(TagFilter filter) {
+        this.filter = filter;
     }
 
     /// From this entry on, `some` of `all` are in the state.
@@ -33,11 +33,11 @@ final class WeightedTime {
     }
 
     private long passed(long now) {
-        return sieve.overlap(since / NANOS * NANOS, now / NANOS * NANOS) / NANOS;
+        return filter.overlap(since / NANOS * NANOS, now / NANOS * NANOS) / NANOS;
     }
 
     Ratio share() {
-        long passed = passed(sieve.now().nanos());
+        long passed = passed(filter.now().nanos());
         return new Ratio(hits + passed * some, of + passed * all);
     }
 }

@@ -63,8 +63,8 @@ import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Part;
 import io.faultline.report.metric.Samples;
-import io.faultline.report.metric.Sieve;
 import io.faultline.report.metric.Tag;
+import io.faultline.report.metric.TagFilter;
 import io.faultline.report.page.HtmlReport;
 import io.faultline.report.timeline.Phases;
 import io.faultline.report.verdict.Judgement;
@@ -232,7 +232,7 @@ class AuthorityTest {
         var alone = singleControllerTrace("A");
 
         var mixed = new Course(BOTH_CONTROLLERS_TRACE);
-        var found = metric.measure(Sieve.all(mixed));
+        var found = metric.measure(TagFilter.all(mixed));
         mixed.read();
 
         assertThat(comparableForm(found.get())).isNotEqualTo(comparableForm(metric.of(alone)));

@@ -1,8 +1,8 @@
 package io.faultline.scenario.execution;
 
-import io.faultline.kernel.Agenda;
 import io.faultline.kernel.EventWatcher;
 import io.faultline.kernel.PostedEvent;
+import io.faultline.kernel.QueueKind;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.SimulationException;
@@ -18,7 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// One run made twice, in different threads and with different agendas of events, and compared.
+/// One run made twice, in different threads and with different kinds of event queue, and compared.
 ///
 /// Only where the two differ are they made once more, side by side, to find the first event that is
 /// not the same. At no time are more than a few thousand events kept.
@@ -80,11 +80,11 @@ public record DeterminismCheck(
     /// @param ready makes the run ready, and has the same done whenever it is called
     /// @param finish has a run that is ready go on to its end
     public static DeterminismCheck of(
-            Function<Agenda, Simulation> ready, Consumer<Simulation> finish) {
-        var one = new Half(ready, Agenda.LADDER, finish);
+            Function<QueueKind, Simulation> ready, Consumer<Simulation> finish) {
+        var one = new Half(ready, QueueKind.LADDER, finish);
         one.start();
         one.await();
-        var two = new Half(ready, Agenda.HEAP, finish);
+        var two = new Half(ready, QueueKind.HEAP, finish);
         two.start();
         two.await();
         var first = one.side();
@@ -103,10 +103,10 @@ public record DeterminismCheck(
     /// are not seen here.
     ///
     /// @param run makes it whole
-    public static DeterminismCheck ofOutputs(Function<Agenda, SimulationOutput> run) {
-        var other = new FutureTask<>(() -> run.apply(Agenda.HEAP));
-        Thread.ofPlatform().name("with-" + Agenda.HEAP).start(other);
-        var one = run.apply(Agenda.LADDER);
+    public static DeterminismCheck ofOutputs(Function<QueueKind, SimulationOutput> run) {
+        var other = new FutureTask<>(() -> run.apply(QueueKind.HEAP));
+        Thread.ofPlatform().name("with-" + QueueKind.HEAP).start(other);
+        var one = run.apply(QueueKind.LADDER);
         var two = result(other);
         return new DeterminismCheck(
                 Side.of(one),
@@ -149,9 +149,9 @@ public record DeterminismCheck(
     }
 
     private static Optional<Divergence> divergentEvent(
-            Function<Agenda, Simulation> ready, Consumer<Simulation> finish) {
-        var one = new Watched(ready, Agenda.LADDER, finish);
-        var two = new Watched(ready, Agenda.HEAP, finish);
+            Function<QueueKind, Simulation> ready, Consumer<Simulation> finish) {
+        var one = new Watched(ready, QueueKind.LADDER, finish);
+        var two = new Watched(ready, QueueKind.HEAP, finish);
         one.start();
         two.start();
         try {
@@ -177,19 +177,22 @@ public record DeterminismCheck(
 
     /// One of the two runs.
     private static class Half implements Runnable {
-        private final Function<Agenda, Simulation> ready;
-        private final Agenda agenda;
+        private final Function<QueueKind, Simulation> ready;
+        private final QueueKind queueKind;
         private final Consumer<Simulation> finish;
         private final Thread thread;
         private Simulation simulation;
         private Optional<String> failure = Optional.empty();
         private RuntimeException broken;
 
-        Half(Function<Agenda, Simulation> ready, Agenda agenda, Consumer<Simulation> finish) {
+        Half(
+                Function<QueueKind, Simulation> ready,
+                QueueKind queueKind,
+                Consumer<Simulation> finish) {
             this.ready = ready;
-            this.agenda = agenda;
+            this.queueKind = queueKind;
             this.finish = finish;
-            this.thread = Thread.ofPlatform().name("with-" + agenda).unstarted(this);
+            this.thread = Thread.ofPlatform().name("with-" + queueKind).unstarted(this);
         }
 
         final void start() {
@@ -199,7 +202,7 @@ public record DeterminismCheck(
         @Override
         public void run() {
             try {
-                simulation = ready.apply(agenda);
+                simulation = ready.apply(queueKind);
                 prepare(simulation);
                 finish.accept(simulation);
             } catch (SimulationException e) {
@@ -252,8 +255,11 @@ public record DeterminismCheck(
         private boolean over;
         private volatile boolean givenUp;
 
-        Watched(Function<Agenda, Simulation> ready, Agenda agenda, Consumer<Simulation> finish) {
-            super(ready, agenda, finish);
+        Watched(
+                Function<QueueKind, Simulation> ready,
+                QueueKind queueKind,
+                Consumer<Simulation> finish) {
+            super(ready, queueKind, finish);
         }
 
         @Override

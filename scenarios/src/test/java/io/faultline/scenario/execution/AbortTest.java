@@ -2,8 +2,8 @@ package io.faultline.scenario.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Outcome;
+import io.faultline.kernel.QueueKind;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Entity;
@@ -206,12 +206,13 @@ class AbortTest {
         var scenario = scenario(ABORTS);
         var repetition =
                 DeterminismCheck.of(
-                        agenda -> InProcessRunner.prepareSimulation(scenario, "again", agenda),
+                        queueKind ->
+                                InProcessRunner.prepareSimulation(scenario, "again", queueKind),
                         simulation -> InProcessRunner.runToEnd(scenario, simulation));
 
         assertThat(repetition.isSame()).isTrue();
         assertThat(repetition.first().fingerprint()).isEqualTo(run(ABORTS).fingerprint());
-        assertThat(InProcessRunner.prepareSimulation(scenario, "again", Agenda.HEAP).executed())
+        assertThat(InProcessRunner.prepareSimulation(scenario, "again", QueueKind.HEAP).executed())
                 .isLessThan(repetition.first().events());
     }
 
@@ -282,7 +283,7 @@ class AbortTest {
     /// The end of the run if all were measured anew at every second.
     private static SimTime plainly(Scenario scenario) {
         var phases = scenario.phases();
-        var simulation = InProcessRunner.prepareSimulation(scenario, "again", Agenda.LADDER);
+        var simulation = InProcessRunner.prepareSimulation(scenario, "again", QueueKind.LADDER);
         for (int second = 1; seconds(second).isBefore(phases.end()); second++) {
             simulation.runUntil(seconds(second));
             for (var measured : scenario.thresholds().entrySet()) {

@@ -2,8 +2,8 @@ package io.faultline.scenario.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Observation;
+import io.faultline.kernel.QueueKind;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Entity;
@@ -72,9 +72,9 @@ class DeterminismCheckTest {
         OBSERVATION
     }
 
-    private static Simulation ready(Agenda agenda, int from, Flaw flaw) {
+    private static Simulation ready(QueueKind queueKind, int from, Flaw flaw) {
         var simulation =
-                new Simulation(new Simulation.Settings(1, Long.MAX_VALUE, "again", agenda));
+                new Simulation(new Simulation.Settings(1, Long.MAX_VALUE, "again", queueKind));
         simulation.within(() -> {
             new Heart("sound", 0, Flaw.NONE).beat(0);
             new Heart("ill", from, flaw).beat(0);
@@ -86,7 +86,7 @@ class DeterminismCheckTest {
     void aSoundModelIsTheSameTwice() {
         var repetition =
                 DeterminismCheck.of(
-                        agenda -> ready(agenda, 5, Flaw.NONE), DeterminismCheckTest::finish);
+                        queueKind -> ready(queueKind, 5, Flaw.NONE), DeterminismCheckTest::finish);
         assertThat(repetition.isSame()).isTrue();
         assertThat(repetition.event()).isEmpty();
         assertThat(repetition.first().events()).isEqualTo(62);
@@ -98,7 +98,8 @@ class DeterminismCheckTest {
     void aCounterThatRunsShareIsFoundWithTheFirstEventThatItMoved() {
         var repetition =
                 DeterminismCheck.of(
-                        agenda -> ready(agenda, 5, Flaw.COUNTER), DeterminismCheckTest::finish);
+                        queueKind -> ready(queueKind, 5, Flaw.COUNTER),
+                        DeterminismCheckTest::finish);
         assertThat(repetition.isSame()).isFalse();
         var event = repetition.event().orElseThrow();
         assertThat(event.index()).isEqualTo(13);
@@ -117,7 +118,7 @@ class DeterminismCheckTest {
     void theWallClockIsFound() {
         var repetition =
                 DeterminismCheck.of(
-                        agenda -> ready(agenda, 2, Flaw.CLOCK), DeterminismCheckTest::finish);
+                        queueKind -> ready(queueKind, 2, Flaw.CLOCK), DeterminismCheckTest::finish);
         assertThat(repetition.isSame()).isFalse();
         assertThat(repetition.event().orElseThrow().index()).isEqualTo(7);
     }
@@ -126,7 +127,8 @@ class DeterminismCheckTest {
     void anObservationThatDiffersIsFoundWhereTheEventsAreTheSame() {
         var repetition =
                 DeterminismCheck.of(
-                        agenda -> ready(agenda, 5, Flaw.OBSERVATION), DeterminismCheckTest::finish);
+                        queueKind -> ready(queueKind, 5, Flaw.OBSERVATION),
+                        DeterminismCheckTest::finish);
         assertThat(repetition.isSame()).isFalse();
         assertThat(repetition.first().eventHash()).isEqualTo(repetition.second().eventHash());
         assertThat(repetition.event()).isEmpty();
@@ -142,9 +144,9 @@ class DeterminismCheckTest {
             var scenario = new ScenarioParser().parse(source, Map.of());
             assertThat(
                             DeterminismCheck.of(
-                                            agenda ->
+                                            queueKind ->
                                                     InProcessRunner.prepareSimulation(
-                                                            scenario, "again", agenda),
+                                                            scenario, "again", queueKind),
                                             simulation ->
                                                     InProcessRunner.runToEnd(scenario, simulation))
                                     .isSame())

@@ -102,14 +102,14 @@ final class ForkedRunner implements SimulationRunner {
     public DeterminismCheck checkDeterminism(Scenario scenario, String replay) {
         var drawn = scenario.drawn();
         var options = new Run.Options(replay, "");
-        var check = DeterminismCheck.ofOutputs(agenda -> run(drawn, options.on(agenda)));
+        var check = DeterminismCheck.ofOutputs(queueKind -> run(drawn, options.on(queueKind)));
         if (check.isSame()
                 || Programs.codeIn(scenario).stream().noneMatch(it -> it.settings().isNative())) {
             return check;
         }
         var traced =
-                DeterminismCheck.ofOutputs(agenda ->
-                        run(RunJob.of(drawn, options.on(agenda)).withSyscallTracing(), options));
+                DeterminismCheck.ofOutputs(queueKind ->
+                        run(RunJob.of(drawn, options.on(queueKind)).withSyscallTracing(), options));
         return RecordCopier.in(check, "observation", traced.observation().or(check::observation));
     }
 

@@ -1,6 +1,6 @@
 package io.faultline.scenario.program.execution;
 
-import io.faultline.kernel.Agenda;
+import io.faultline.kernel.QueueKind;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.runtime.LoaderPool;
@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 ///
 /// @param scenario the scenario with its generated faults, as [ScenarioWriter] writes it
 /// @param places the class path of the user's extensions that the scenario names
-/// @param alteration as in [Run.Options], like `replay` and `agenda`
+/// @param alteration as in [Run.Options], like `replay` and `queueKind`
 /// @param tracesCalls whether the trace has every system call of native programs
 /// @param steps the directory of the scenario's [CachedSteps]
 record RunJob(
@@ -42,7 +42,7 @@ record RunJob(
         List<String> places,
         Alteration alteration,
         String replay,
-        Agenda agenda,
+        QueueKind queueKind,
         boolean tracesCalls,
         Optional<String> steps)
         implements WorkerJob<SimulationOutput> {
@@ -61,7 +61,7 @@ record RunJob(
                 OwnCode.places(),
                 options.alteration(),
                 options.replay(),
-                options.agenda(),
+                options.queueKind(),
                 false,
                 StepsJob.findOrBuildCacheEntry(whole, text).map(Path::toString));
     }
@@ -78,7 +78,7 @@ record RunJob(
 
     /// The same run with every system call of native programs in its trace.
     RunJob withSyscallTracing() {
-        return new RunJob(scenario, places, alteration, replay, agenda, true, steps);
+        return new RunJob(scenario, places, alteration, replay, queueKind, true, steps);
     }
 
     /// The same run up to and including a time.
@@ -149,7 +149,7 @@ record RunJob(
         var options =
                 new Run.Options(replay, "")
                         .altered(alteration)
-                        .on(agenda)
+                        .on(queueKind)
                         .watchedBy(watcher::accept);
         var output = runner.run(read, options, stops, tracesCalls);
         if (cached.isEmpty()) {

@@ -11,13 +11,13 @@ import java.util.function.Supplier;
 /// asked at any time what was found so far.
 ///
 /// @param <M> what is found
-public final class Fold<M extends Measurement> {
+public final class Accumulator<M extends Measurement> {
 
     private final Supplier<? extends M> found;
     private final Consumer<Trace.Entry> see;
     private final Set<Class<? extends Observation>> kinds;
 
-    private Fold(
+    private Accumulator(
             Supplier<? extends M> found,
             Consumer<Trace.Entry> see,
             Set<Class<? extends Observation>> kinds) {
@@ -31,27 +31,27 @@ public final class Fold<M extends Measurement> {
     /// @param kinds the kinds of observations that matter to it
     @SafeVarargs
     @SuppressWarnings("varargs") // they are read, and copied
-    public static <M extends Measurement> Fold<M> of(
+    public static <M extends Measurement> Accumulator<M> of(
             Supplier<? extends M> found,
             Consumer<Trace.Entry> see,
             Class<? extends Observation>... kinds) {
-        return new Fold<>(found, see, Set.of(kinds));
+        return new Accumulator<>(found, see, Set.of(kinds));
     }
 
     /// One that measures all anew whenever it is asked.
-    static <M extends Measurement> Fold<M> anew(Supplier<? extends M> found) {
-        return new Fold<>(found, _ -> {}, Set.of());
+    static <M extends Measurement> Accumulator<M> anew(Supplier<? extends M> found) {
+        return new Accumulator<>(found, _ -> {}, Set.of());
     }
 
     /// Has it see a run, as far as that is read.
     ///
     /// @return what was found so far
-    Supplier<M> in(Sieve sieve) {
+    Supplier<M> in(TagFilter filter) {
         for (var kind : kinds) {
-            sieve.course()
+            filter.course()
                     .on(kind)
                     .then((entry, _) -> {
-                        if (sieve.stated().contains(entry.time())) {
+                        if (filter.stated().contains(entry.time())) {
                             see.accept(entry);
                         }
                     });

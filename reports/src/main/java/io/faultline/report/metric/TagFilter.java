@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /// Tells what belongs to a [Part] in a run from what does not. It has to be asked in the order of
 /// the trace.
-public final class Sieve {
+public final class TagFilter {
 
     private static final SimTime NEVER = new SimTime(Long.MAX_VALUE);
 
@@ -33,7 +33,7 @@ public final class Sieve {
     private final boolean isWhole;
     private final PlacementTracker whereabouts;
 
-    private Sieve(
+    private TagFilter(
             Course course,
             Map<Tag, String> tags,
             SimTime from,
@@ -58,13 +58,13 @@ public final class Sieve {
     /// Everything belongs to it, as the controller in charge sees the run.
     ///
     /// @param trace of a run, which may go on
-    public static Sieve all(Trace trace) {
+    public static TagFilter all(Trace trace) {
         return all(Course.as(Authority.inCharge(), trace));
     }
 
     /// Everything belongs to it.
-    public static Sieve all(Course course) {
-        return new Sieve(
+    public static TagFilter all(Course course) {
+        return new TagFilter(
                 course,
                 Map.of(),
                 SimTime.ZERO,
@@ -74,7 +74,7 @@ public final class Sieve {
                 new CallStatistics());
     }
 
-    static Sieve of(
+    static TagFilter of(
             Map<Tag, String> tags,
             Course course,
             Frame frame,
@@ -94,7 +94,7 @@ public final class Sieve {
             to = edges[index + 1].isBefore(phases.end()) ? edges[index + 1] : to;
             to = from.equals(phases.end()) ? from : to;
         }
-        return new Sieve(course, tags, from, to, stated, frame, calls);
+        return new TagFilter(course, tags, from, to, stated, frame, calls);
     }
 
     /// Whether everything belongs to it.

@@ -1,8 +1,8 @@
 package io.faultline.kernel;
 
 /// Where a simulation keeps the events to come. Each of them runs events in exactly the same order,
-/// so a run that differs with another agenda depends on something that it should not.
-public enum Agenda {
+/// so a run that differs with another kind of event queue depends on something that it should not.
+public enum QueueKind {
     /// Sorts only what is due next: the fastest for most models.
     LADDER {
         @Override
