@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -54,6 +55,8 @@ public final class DirectedRun implements AutoCloseable {
     private final Director director;
     private final Switchboard board;
     private final StackWalker.StackFrame test;
+    private final Set<String> askedRoles = new TreeSet<>();
+    private final Set<String> seenRoles = new TreeSet<>();
 
     /// The steps so far, which the report takes again to show the states.
     private final List<Consumer<Director>> journal = new ArrayList<>();
@@ -156,15 +159,27 @@ public final class DirectedRun implements AutoCloseable {
         long events = director.executedEvents();
         journal.add(it -> it.runUntil(limit, () -> it.executedEvents() >= events));
         if (!isMet.get()) {
-            throw director.failed("the condition becomes true", from);
+            throw director.failed("the condition becomes true" + describeUnseenRoles(), from);
         }
     }
 
     /// The running entities that have a role, in the order of the scenario.
     public List<String> withRole(String role) {
-        return begun().entities().stream()
+        var entities = begun().entities();
+        askedRoles.add(role);
+        entities.forEach(it -> board.role(it).ifPresent(seenRoles::add));
+        return entities.stream()
                 .filter(it -> board.role(it).filter(role::equals).isPresent())
                 .toList();
+    }
+
+    /// Names the roles that may be misspelt.
+    private String describeUnseenRoles() {
+        var unseen = askedRoles.stream().filter(it -> !seenRoles.contains(it)).toList();
+        return unseen.isEmpty()
+                ? ""
+                : "; no entity had the role '%s'; the roles were %s"
+                        .formatted(String.join("' or '", unseen), seenRoles);
     }
 
     public boolean isRunning(String entity) {

@@ -279,7 +279,7 @@ public record FailureOverview() implements Figure {
                 legend.add(Legend.box(Ink.BAD, "", "requests that failed"));
             }
             caption.add(
-                    "Failed requests: %s of %s.%s"
+                    "Failed requests in the whole run: %s of %s.%s"
                             .formatted(
                                     Quantity.count(clients.failureCount()),
                                     Quantity.count(clients.count()),

@@ -31,6 +31,9 @@ final class HostLanes {
     private static final int STRIP_HEIGHT = 14;
     private static final int MAX_FAULT_ROWS = 6;
 
+    /// For the faults that act on one host at once.
+    private static final int MAX_FAULT_STRIPS = 3;
+
     /// With more, the timeline would not fit on a screen.
     private static final int MAX_SINGLE_LANES = 8;
 
@@ -341,6 +344,7 @@ final class HostLanes {
 
     /// Faults that do not show in a host's state, and cuts of its links.
     private void drawFaults() {
+        var rows = new HashMap<String, RowLayout>(); // looked up, never iterated
         var tops = nextStripTops();
         for (var fault : run.faults()) {
             var to = fault.to().orElse(run.endTime());
@@ -348,7 +352,10 @@ final class HostLanes {
                 continue;
             }
             for (var host : fault.hosts()) {
-                int y = tops.getOrDefault(host, 0);
+                int row =
+                        rows.computeIfAbsent(host, _ -> new RowLayout(MAX_FAULT_STRIPS))
+                                .assignRow(fault.from(), to);
+                int y = tops.getOrDefault(host, 0) + row * (STRIP_HEIGHT + 1);
                 addMark(
                         host,
                         bar(

@@ -215,6 +215,9 @@ class DirectedRunTest {
                     .hasMessageContaining("e2 fires the timer 'tick'");
             assertThatThrownBy(() -> run.runUntil(ofSeconds(1), () -> false))
                     .hasMessageContaining("did not happen");
+            assertThatThrownBy(() ->
+                            run.runUntil(ofSeconds(1), () -> !run.withRole("laeder").isEmpty()))
+                    .hasMessageContaining("no entity had the role 'laeder'");
         }
     }
 
