@@ -589,7 +589,7 @@ defects:
       └─ 25.348s  no-acknowledged-write-lost  (also requires fault 0)
     rare: |
       The queue must hold writes when the socket is closed. The servers therefore batch their writes (`flushDelay`), and a
-      pause lets a backlog build up. A [guided search](../guide/failure-groups.md) finds it without an aimed fault.
+      pause lets a backlog build up. A [guided search](../guide/root-cause.md#failure-groups) finds it without an aimed fault.
     helped: Release 3.9.3 has the fix.
     settings: { release: 3.9.3 }
   zookeeper-stale-memory:

@@ -31,6 +31,6 @@ public final class ProgramDowncalls {
             AbstractLinker.UpcallStubFactory factory, MethodHandle target, Arena arena) {
         throw new UnsupportedOperationException(
                 "no simulated C function takes a callback; configure the program to do without"
-                        + " upcalls (see docs/guide/native-code.md)");
+                        + " upcalls (see docs/guide/applications.md#native-code)");
     }
 }

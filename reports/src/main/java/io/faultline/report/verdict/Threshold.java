@@ -159,7 +159,7 @@ public record Threshold(
                                     + " write and list"
                             : part.metric() instanceof ProgramMetrics
                                     ? "there were no calls to measure; set clients.fromPrograms, or"
-                                            + " print call lines (docs/guide/histories.md)"
+                                            + " print call lines (docs/guide/checks.md#call-lines)"
                                     : "there was nothing to measure");
         }
         if (measurement instanceof Frequency rate) {

@@ -81,10 +81,7 @@ class DocumentedCommandsTest {
     @ValueSource(
             strings = {
                 "applications",
-                "client-metrics",
                 "guided-search",
-                "calls",
-                "logs",
                 "root-cause",
                 "entities",
                 "protocol-tutorial",
@@ -102,16 +99,13 @@ class DocumentedCommandsTest {
     @ValueSource(
             strings = {
                 "application-tutorial",
+                "checks",
                 "clients",
-                "deployments",
-                "effects",
-                "histories",
+                "hosts",
                 "languages",
-                "overload",
                 "own-tests",
                 "recovery",
                 "services",
-                "test-templates",
                 "../reference/linux"
             })
     void everyNativeExamplePrintsWhatThePageShows(String page, @TempDir Path checkout)

@@ -120,7 +120,7 @@ public class TranscriptTest {
 
     /// These pages need jars that are built after this module, or real systems.
     private static boolean needsOtherJars(Path page) {
-        return page.toString().matches(".*(adapters|extensions|examples/applications).*")
+        return page.toString().matches(".*(extensions|examples/applications).*")
                 || isIncidentOfAProgram(page);
     }
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Serializes a [Comparison] of two results as JSON. docs/guide/compare.md describes the fields.
+/// Serializes a [Comparison] of two results as JSON. docs/reference/files.md describes the fields.
 final class ComparisonJson {
 
     /// Incremented for every incompatible change.

@@ -414,7 +414,7 @@ public final class Tuner implements Planner {
         var latency = record.measurements().get(ProgramMetrics.CLIENT_LATENCY.key());
         return needsCalls && !record.isFault() && (latency == null || latency.isEmpty())
                 ? Optional.of(
-                        "with seed %s, no program printed a call line (docs/guide/histories.md)"
+                        "with seed %s, no program printed a call line (docs/guide/checks.md#call-lines)"
                                 .formatted(record.seed()))
                 : Optional.empty();
     }

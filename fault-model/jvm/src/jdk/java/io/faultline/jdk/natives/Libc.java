@@ -96,7 +96,7 @@ public final class Libc {
         return "the C function "
                 + symbol
                 + " is not simulated; configure the program to do without it (see"
-                + " docs/guide/native-code.md)";
+                + " docs/guide/applications.md#native-code)";
     }
 
     /// Returns the error message and workaround for a library other than the C library.
@@ -104,7 +104,7 @@ public final class Libc {
         return "cannot open "
                 + library
                 + " in virtual time, where only the C library can be called without JNI; configure"
-                + " the program to do without it (see docs/guide/native-code.md)";
+                + " the program to do without it (see docs/guide/applications.md#native-code)";
     }
 
     private static void addMemoryFunctions() {

@@ -338,7 +338,7 @@ class TuneProgramsTest {
                 .contains("aborted at 7.000s");
     }
 
-    /// The command of docs/guide/client-metrics.md.
+    /// The command of docs/guide/clients.md.
     @Test
     @Tag("slow")
     @Tag("programs")
