@@ -41,14 +41,15 @@ record ConsequencesDrawing(Consequences consequences) {
                 boxes.stream().mapToDouble(box -> box.y() + box.height() / 2).max().orElse(0);
         int right = boxes.stream().mapToInt(Box::x).max().orElse(0) + WIDTH;
         var svg = new StringBuilder();
-        append(
-                svg,
-                "<svg id=\"cascade\" role=\"img\" width=\"%d\" height=\"%d\" viewBox=\"0 0"
-                        + " %d %d\" font-size=\"12\" aria-label=\"Causes and effects\">\n",
-                right + MARGIN,
-                (int) Math.ceil(bottom) + MARGIN,
-                right + MARGIN,
-                (int) Math.ceil(bottom) + MARGIN);
+        svg.append(
+                String.format(
+                        Locale.ROOT,
+                        "<svg id=\"cascade\" role=\"img\" width=\"%d\" height=\"%d\" viewBox=\"0 0"
+                                + " %d %d\" font-size=\"12\" aria-label=\"Causes and effects\">\n",
+                        right + MARGIN,
+                        (int) Math.ceil(bottom) + MARGIN,
+                        right + MARGIN,
+                        (int) Math.ceil(bottom) + MARGIN));
         for (var box : boxes) {
             for (var edge : box.node().causes()) {
                 line(boxes.get(edge.from()), box, edge, svg);
@@ -152,22 +153,23 @@ record ConsequencesDrawing(Consequences consequences) {
         int x1 = from.x() + WIDTH;
         int x2 = to.x();
         int bend = Math.max(APART / 2, (x2 - x1) / 2);
-        append(
-                svg,
-                "<path class=\"f-none s-text\" opacity=\"0.6\" stroke-width=\"1.4\"%s"
-                        + " d=\"M%d %.1fC%d %.1f %d %.1f %d %.1f\"/><path class=\"f-text\""
-                        + " opacity=\"0.6\" d=\"M%d %.1fl-7 -3.5v7z\"/>\n",
-                edge.joint() ? " stroke-dasharray=\"6 4\"" : "",
-                x1,
-                from.y(),
-                x1 + bend,
-                from.y(),
-                x2 - bend,
-                to.y(),
-                x2 - 6,
-                to.y(),
-                x2,
-                to.y());
+        svg.append(
+                String.format(
+                        Locale.ROOT,
+                        "<path class=\"f-none s-text\" opacity=\"0.6\" stroke-width=\"1.4\"%s"
+                                + " d=\"M%d %.1fC%d %.1f %d %.1f %d %.1f\"/><path class=\"f-text\""
+                                + " opacity=\"0.6\" d=\"M%d %.1fl-7 -3.5v7z\"/>\n",
+                        edge.joint() ? " stroke-dasharray=\"6 4\"" : "",
+                        x1,
+                        from.y(),
+                        x1 + bend,
+                        from.y(),
+                        x2 - bend,
+                        to.y(),
+                        x2 - 6,
+                        to.y(),
+                        x2,
+                        to.y()));
     }
 
     private void box(Box box, StringBuilder svg) {
@@ -176,26 +178,28 @@ record ConsequencesDrawing(Consequences consequences) {
         svg.append("<g><title>")
                 .append(escaped(node.time() + "  " + node.text() + consequences.remarks(box.id())))
                 .append("</title>");
-        append(
-                svg,
-                "<rect x=\"%d\" y=\"%.1f\" width=\"%d\" height=\"%.1f\" rx=\"%d\""
-                        + " class=\"%s\" stroke-width=\"%s\"%s/>",
-                box.x(),
-                top,
-                WIDTH,
-                box.height(),
-                node.what().isPlanned() ? 12 : 3,
-                paint(node),
-                node.what() == Consequences.What.VERDICT ? "2.5" : "1",
-                node.what() == Consequences.What.LOSS ? " stroke-dasharray=\"3 3\"" : "");
+        svg.append(
+                String.format(
+                        Locale.ROOT,
+                        "<rect x=\"%d\" y=\"%.1f\" width=\"%d\" height=\"%.1f\" rx=\"%d\""
+                                + " class=\"%s\" stroke-width=\"%s\"%s/>",
+                        box.x(),
+                        top,
+                        WIDTH,
+                        box.height(),
+                        node.what().isPlanned() ? 12 : 3,
+                        paint(node),
+                        node.what() == Consequences.What.VERDICT ? "2.5" : "1",
+                        node.what() == Consequences.What.LOSS ? " stroke-dasharray=\"3 3\"" : ""));
         for (int i = 0; i < box.lines().size(); i++) {
-            append(
-                    svg,
-                    "<text x=\"%d\" y=\"%.1f\" class=\"%s\"%s>",
-                    box.x() + PADDING,
-                    top + LINE * (i + 1) - 1,
-                    i == 0 ? "f-muted" : "f-text",
-                    i == 0 ? " font-size=\"11\"" : "");
+            svg.append(
+                    String.format(
+                            Locale.ROOT,
+                            "<text x=\"%d\" y=\"%.1f\" class=\"%s\"%s>",
+                            box.x() + PADDING,
+                            top + LINE * (i + 1) - 1,
+                            i == 0 ? "f-muted" : "f-text",
+                            i == 0 ? " font-size=\"11\"" : ""));
             svg.append(escaped(box.lines().get(i))).append("</text>");
         }
         svg.append("</g>\n");
@@ -212,9 +216,5 @@ record ConsequencesDrawing(Consequences consequences) {
 
     private static String escaped(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
-    }
-
-    private static void append(StringBuilder svg, String format, Object... values) {
-        svg.append(String.format(Locale.ROOT, format, values));
     }
 }

@@ -149,6 +149,7 @@ class FaultVariantsTest {
     private static List<Example> entities() {
         var store =
                 """
+                topology: { network: { bandwidth: 1GB/s } }
                 entities:
                   server: { class: ENTITY.Server, defect: $variant }
                   client: { class: ENTITY.Client, records: true, patience: 1000000 }

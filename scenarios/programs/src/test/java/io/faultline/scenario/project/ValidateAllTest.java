@@ -149,17 +149,16 @@ class ValidateAllTest {
     @ParameterizedTest
     @CsvSource({
         "docs/README.md, ''",
-        "scenarios/src/main/java/io/faultline/scenario/definition/SystemUnderTest.java, programs"
-                + " protocols",
-        "scenarios/src/main/java/io/faultline/scenario/compare/SignFlipTest.java, statistics",
-        "scenarios/programs/src/main/java/io/faultline/scenario/init/ProjectTest.java, frameworks",
+        "scenarios/src/main/java/io/faultline/scenario/definition/SystemUnderTest.java, programs",
+        "scenarios/src/main/java/io/faultline/scenario/compare/SignFlipTest.java, precision",
+        "scenarios/programs/src/main/java/io/faultline/scenario/init/ProjectTest.java, servers",
         "simulation-kernel/src/main/java/io/faultline/kernel/junit/SimulationTest.java, precision",
         "fault-model/supervisor/src/main/java/io/faultline/supervisor/ptrace/SelfTest.java, servers"
-                + " languages conformance arm64",
-        "fault-model/src/main/java/io/faultline/model/entity/NodeEntity.java, protocols"
+                + "  conformance arm64",
+        "fault-model/src/main/java/io/faultline/model/entity/NodeEntity.java, ''"
     })
     @Tag("extended")
-    void aChangeEndsWithFourStepsAndThoseOfItsSubjectEvenIfAMainClassIsNamedLikeATest(
+    void aChangeEndsWithThreeStepsAndThoseOfItsSubjectEvenIfAMainClassIsNamedLikeATest(
             String file, String parts) throws Exception {
         for (var name : List.of("inputs", "parts", "profiles")) {
             Files.writeString(
@@ -175,8 +174,7 @@ class ValidateAllTest {
                                 + GIT_COMMIT_COMMAND
                                 + "; .ci/validate-all --since HEAD~ --table");
         assertThat(table.output().lines().skip(2).map(row -> row.split("`")[1]))
-                .containsExactlyInAnyOrder(
-                        ("default extended compatibility metamorphic " + parts).split(" "));
+                .containsExactlyInAnyOrder(("default extended verdicts " + parts).split(" "));
     }
 
     /// Main classes have such names too, as `SystemUnderTest` does.
