@@ -117,6 +117,10 @@ class FaultVariantsTest {
                                 expect: { %s }
                                 """
                                         .formatted(TRIGGER, victim, expect));
+        if (system.startsWith(
+                "entities:")) { // Only they have a bandwidth, which slow-network needs.
+            sketch = sketch.with("topology.network.bandwidth", "1GB/s");
+        }
         return new Example(
                 name,
                 withOwnRegions(sketch.with("params.variant", defect)),
@@ -149,7 +153,6 @@ class FaultVariantsTest {
     private static List<Example> entities() {
         var store =
                 """
-                topology: { network: { bandwidth: 1GB/s } }
                 entities:
                   server: { class: ENTITY.Server, defect: $variant }
                   client: { class: ENTITY.Client, records: true, patience: 1000000 }

@@ -154,7 +154,7 @@ class ValidateAllTest {
         "scenarios/programs/src/main/java/io/faultline/scenario/init/ProjectTest.java, servers",
         "simulation-kernel/src/main/java/io/faultline/kernel/junit/SimulationTest.java, precision",
         "fault-model/supervisor/src/main/java/io/faultline/supervisor/ptrace/SelfTest.java, servers"
-                + "  conformance arm64",
+                + " conformance arm64",
         "fault-model/src/main/java/io/faultline/model/entity/NodeEntity.java, ''"
     })
     @Tag("extended")
