@@ -223,7 +223,7 @@ class %s {
         var before = shrunk.original();
         var after = shrunk.scenario();
         var rows = new ArrayList<Row>();
-        rows.add(row("faults", before.faults().size(), after.faults().size()));
+        rows.add(faultRow(before.faults().size(), after.faults().size()));
         if (before.entities().isEmpty()) {
             rows.add(row("scripted actions", before.script().size(), after.script().size()));
             rows.add(
@@ -239,6 +239,13 @@ class %s {
                         Quantity.time(after.phases().end().nanos())));
         rows.add(row("settings", settings(before).size(), needed().size()));
         return rows;
+    }
+
+    /// A fault that repeats or hits several nodes may have become one entry for each occurrence.
+    private static Row faultRow(int before, int after) {
+        return after > before
+                ? new Row("faults", Integer.toString(before), Quantity.count(after, "occurrence"))
+                : row("faults", before, after);
     }
 
     private static Row row(String what, int before, int after) {
