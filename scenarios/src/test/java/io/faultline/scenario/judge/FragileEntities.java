@@ -45,7 +45,7 @@ final class FragileEntities {
 
         @Override
         protected void start() {
-            isDisturbed = all(Client.class).getFirst().greet() > 1;
+            isDisturbed = greetClient() > 1;
             every(
                     Duration.ofSeconds(1),
                     () -> {
@@ -53,6 +53,16 @@ final class FragileEntities {
                             exit("disturbed");
                         }
                     });
+        }
+
+        /// Even a negligible loss of messages can hit one of the greetings of a crash loop.
+        private int greetClient() {
+            var client = all(Client.class).getFirst();
+            try {
+                return client.greet();
+            } catch (CallTimeoutException _) {
+                return client.greet();
+            }
         }
 
         public String write(String value) {

@@ -479,7 +479,7 @@ class FaultVariantsTest {
                         it -> runBoth(it.scenario()).result().verdict().exitCode());
         assertThat(expected != 0).as("whether the original fails").isEqualTo(variant.isDefective);
         assertThat(run.result().verdict().exitCode())
-                .as("%s", run.result().verdict().byUrgency().getFirst())
+                .as("%s: %s", variant, run.result().verdict().byUrgency().getFirst())
                 .isEqualTo(expected);
     }
 
