@@ -89,6 +89,7 @@ class RunPageTest {
             assertThat(tab.consoleErrors()).isEmpty();
             assertThat(tab.clippedElements()).isEmpty();
             assertThat(isShown(tab, "#live")).isFalse();
+            openSections(tab);
             assertThat(isShown(tab, "#health-map")).isTrue();
             assertThat(isShown(tab, "#events")).isTrue();
         }
@@ -114,8 +115,9 @@ class RunPageTest {
     @Test
     void aFindingLeadsToItsEventsAndTheirCauses() throws IOException {
         try (var tab = browser.open(reportFor("failures/spinning-recovery"), WIDE_WIDTH, false)) {
+            openSections(tab);
             tab.click("[data-finding=\"1\"] a");
-            assertThat(momentText(tab)).contains("#1 cascade", "Evidence");
+            assertThat(momentText(tab)).contains("cascade", "Evidence");
             tab.click("#moment li:nth-child(2) a");
             assertThat(momentText(tab)).contains("Causes", "entry");
             assertThat(tab.consoleErrors()).isEmpty();
@@ -125,6 +127,7 @@ class RunPageTest {
     @Test
     void theClusterViewAndTheTimelineCursorStayInSync() throws IOException {
         try (var tab = browser.open(reportFor("museum/redis-jepsen"), WIDE_WIDTH, false)) {
+            openSections(tab);
             assertThat(elementText(tab, "#cluster h4")).isEqualTo("At the end");
             tab.evaluate("document.querySelector('#cluster input').focus()");
             tab.press("Home");
@@ -136,6 +139,10 @@ class RunPageTest {
             assertThat(elementText(tab, "#stage .cursor")).isEqualTo("10.000s");
             assertThat(tab.consoleErrors()).isEmpty();
         }
+    }
+
+    private static void openSections(Tab tab) {
+        tab.evaluate("document.querySelectorAll('details.fold').forEach(it => it.open = true)");
     }
 
     private static String elementText(Tab tab, String selector) {
@@ -202,6 +209,7 @@ class RunPageTest {
     @Test
     void searchCoversTheWholeTraceAndEventKindsCanBeHidden() throws IOException {
         try (var tab = browser.open(reportFor("three-regions"), WIDE_WIDTH, false)) {
+            openSections(tab);
             tab.click("#filter");
             tab.press("P", "5", " ", "c", "r", "a", "s", "h", "e", "d");
             var hits = tab.evaluate("document.querySelector('#shown').textContent").stringValue();

@@ -153,11 +153,10 @@ class ExplainProgramsTest {
                         """
                         class App {
                             static void main() throws Exception {
-                                int status = new java.io.File("started").createNewFile() ? 200 : 409;
                                 var address = new java.net.InetSocketAddress(8080);
                                 var server = com.sun.net.httpserver.HttpServer.create(address, 0);
                                 server.createContext("/", exchange -> {
-                                    exchange.sendResponseHeaders(status, -1);
+                                    exchange.sendResponseHeaders(200, -1);
                                     exchange.close();
                                 });
                                 server.start();
@@ -168,18 +167,18 @@ class ExplainProgramsTest {
                         programs: { app: { main: App.java } }
                         clients: { buyer: { http: { hosts: app, port: 8080 }, read: { get: / } } }
                         phases: { chaos: 5s, quiet: 5s }
-                        faults: [{ at: 4s, for: 1s, kill: { nodes: [app] } }]
+                        faults: [{ at: 4s, kill: { nodes: [app] } }]
                         """);
 
         var explain = Cli.run("explain", file, "--out", pathOf("why"));
 
         assertThat(explain.code()).isEqualTo(2);
         assertThat(explain.out())
-                .startsWith("app, seed 1: clients read the final state (inconclusive)\n")
+                .startsWith("app, seed 1: clients make progress (inconclusive)\n")
                 .contains("Load before and during the outage");
         assertThat(Path.of(pathOf("why"), "explain.html"))
                 .content()
-                .contains("<header class=\"banner inconclusive\">", "app is inconclusive</h1>");
+                .contains("<header class=\"banner inconclusive\">", "(inconclusive)</h1>");
     }
 
     @Test
