@@ -4,7 +4,7 @@ package io.faultline.model;
 /// actors into the system and subscribes them to the events that they need.
 ///
 /// A part is usually an immutable settings record, shared by concurrent runs; the actors hold the
-/// state of a run. Parts are installed, started and notified in the order of [Protocol#parts].
+/// state of a run. Parts are installed, started and notified in the order of `Protocol.parts`.
 public interface Part {
 
     /// Creates the part's actors, and registers callbacks for when the shards exist and when the

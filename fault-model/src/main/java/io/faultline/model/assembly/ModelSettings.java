@@ -5,7 +5,7 @@ import io.faultline.model.workload.Workload;
 
 import java.util.Optional;
 
-/// Everything that a [World] is built from.
+/// Everything that a `World` is built from.
 ///
 /// @param observeMessages whether every message that arrives or is lost is observed
 public record ModelSettings(

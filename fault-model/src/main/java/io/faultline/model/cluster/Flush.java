@@ -8,7 +8,7 @@ import io.faultline.model.Shorthand;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The scenario settings for how a node flushes (fsyncs) its [Journal]: the latency of a flush,
+/// The scenario settings for how a node flushes (fsyncs) its `Journal`: the latency of a flush,
 /// whether responses wait for it, and what the node does with corrupt data.
 @Shorthand("takes")
 public record Flush(

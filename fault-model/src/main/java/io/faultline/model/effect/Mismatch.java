@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 ///
 /// @param witness the trace index of its [EffectsDiffer]
 /// @param fault the position of the latest fault before it
-/// @param request as [Step#name]
+/// @param request as `Step.name`
 public record Mismatch(int witness, int fault, String request, Deviation deviation) {
 
     /// Its differences. If it lacks effects on several targets, these form one difference, which is

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
 /// Instruments users' extension classes to record a [StrayThread] whenever they start a thread
-/// during a run. Only a [Program] may have threads; any other actor's threads escape the
+/// during a run. Only a `Program` may have threads; any other actor's threads escape the
 /// simulation.
 public final class StrayThreadDetector {
 

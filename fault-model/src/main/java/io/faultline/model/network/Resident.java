@@ -10,7 +10,7 @@ public interface Resident extends Hosted {
     default void nodeCrashed() {}
 
     /// Told, after that of the crash, that the power is gone now too: until then, only what ran on
-    /// the node had been [killed][Node#kill].
+    /// the node had been killed.
     default void nodeLosesPower() {}
 
     /// Told, in the event of the wipe and after that of the crash, that all is lost which the node

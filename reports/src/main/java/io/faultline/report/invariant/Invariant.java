@@ -69,7 +69,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
         return breaches.violations();
     }
 
-    /// As [#judge(Trace, Rules)], for a run that was read once for several.
+    /// Whether it has held, in a run that was read once for several invariants.
     default Judgement judge(TermInvariants mandates) {
         var trace = mandates.controllerTrace();
         var violations = mandates.violations(this);

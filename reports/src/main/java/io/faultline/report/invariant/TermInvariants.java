@@ -34,7 +34,7 @@ public final class TermInvariants {
         this.controllerTrace = controllerTrace;
     }
 
-    /// Like [#check], but subscribes to a shared replay that the caller reads afterwards.
+    /// Like [Invariant#check], but subscribes to a shared replay that the caller reads afterwards.
     public static TermInvariants watch(
             Course course, Rules rules, Collection<? extends Invariant> invariants) {
         var trace = course.trace();

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The metrics that even a [brief][Run#briefly] run of entities measures: those of clients,
-/// detection and recovery, the entities' own, and those that a threshold names.
+/// The metrics that even a brief run of entities measures: those of clients, detection and
+/// recovery, the entities' own, and those that a threshold names.
 public record NeededMetrics(Scenario scenario) {
 
     private static final Set<String> ALWAYS =

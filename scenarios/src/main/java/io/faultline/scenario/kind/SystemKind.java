@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// so the core names none of its classes.
 public interface SystemKind {
 
-    /// The record for a [Supplied] section of a scenario.
+    /// The record for a `Supplied` section of a scenario.
     default Class<?> recordOf(Class<?> section) {
         throw new IllegalArgumentException("no record for " + section);
     }
@@ -50,7 +50,8 @@ public interface SystemKind {
     /// Builds or loads the user's code.
     ///
     /// @param progress receives a message before a project is built
-    /// @throws ScenarioException if something cannot be built or started
+    /// @throws io.faultline.scenario.definition.ScenarioException if something cannot be built or
+    ///   started
     default Scenario build(ParsedScenario parsed, Consumer<String> progress) {
         return parsed.scenario();
     }

@@ -63,7 +63,8 @@ public record ParsedScenario(
 
     /// Builds the code of the scenario's programs, without progress messages.
     ///
-    /// @throws ScenarioException if something cannot be built or started
+    /// @throws io.faultline.scenario.definition.ScenarioException if something cannot be built or
+    ///   started
     public ParsedScenario buildPrograms() {
         return buildPrograms(_ -> {});
     }
@@ -71,7 +72,8 @@ public record ParsedScenario(
     /// Builds the code of the scenario's programs, or loads its entities.
     ///
     /// @param progress receives a message before a project is built
-    /// @throws ScenarioException if something cannot be built or started
+    /// @throws io.faultline.scenario.definition.ScenarioException if something cannot be built or
+    ///   started
     public ParsedScenario buildPrograms(Consumer<String> progress) {
         var built = SystemKinds.of(scenario).build(this, progress);
         new RecoveredNameCheck(scenario, places, new Problems()).check();
@@ -81,7 +83,7 @@ public record ParsedScenario(
     /// The same file with some settings changed, and built.
     ///
     /// @param changes values by name, as for `--set`; an empty one removes the setting
-    /// @throws ScenarioException if the result is invalid
+    /// @throws io.faultline.scenario.definition.ScenarioException if the result is invalid
     public ParsedScenario withChanges(Map<String, Optional<String>> changes) {
         var problems = new Problems();
         return new ScenarioParser()
@@ -91,7 +93,7 @@ public record ParsedScenario(
 
     /// The same file with further `--set` options, applied together, and built.
     ///
-    /// @throws ScenarioException if the result is invalid
+    /// @throws io.faultline.scenario.definition.ScenarioException if the result is invalid
     public ParsedScenario withOverrides(Map<String, String> sets) {
         var problems = new Problems();
         return new ScenarioParser()

@@ -3,7 +3,7 @@ package io.faultline.scenario.parse;
 import io.faultline.report.text.Resources;
 
 /// The JSON Schema of scenario files, for editors: it completes keys, explains them, and underlines
-/// what is not of the right form. What it accepts may still not make sense; see [ScenarioParser].
+/// what is not of the right form. What it accepts may still not make sense; see `ScenarioParser`.
 public final class ScenarioSchema {
     public static final String RESOURCE = "/schema/faultline-v2.schema.json";
 

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Generates the reference documentation of scenario settings, by reflection on the types that
-/// [Binder] accepts. Each record gets a section with a table of its settings, and each sealed
+/// `Binder` accepts. Each record gets a section with a table of its settings, and each sealed
 /// family gets a section that lists its kinds.
 public final class SettingsReference {
 

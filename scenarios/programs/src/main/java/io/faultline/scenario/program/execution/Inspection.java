@@ -43,7 +43,7 @@ public final class Inspection {
         this.debugServer = debugServer;
     }
 
-    /// Like [SimulationRunner#run].
+    /// Like `SimulationRunner.run`.
     public SimulationOutput run(Scenario scenario, Run.Options options) {
         var job =
                 new InspectionJob(
