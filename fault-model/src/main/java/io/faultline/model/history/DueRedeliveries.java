@@ -37,11 +37,6 @@ public record DueRedeliveries(List<Delivery> deliveries) {
                 .toList();
     }
 
-    /// Whether a fault has struck a system with deliveries that cannot be read.
-    public static boolean hasGuesses(Trace trace) {
-        return in(trace, Long.MAX_VALUE, 0).stream().anyMatch(DueRedeliveries::isGuess);
-    }
-
     public void attachTo(Trace trace) {
         new Annotation<>(trace.get(0), this).attachTo(trace);
     }

@@ -4,7 +4,6 @@ import com.sun.net.httpserver.HttpServer;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,7 +27,7 @@ final class JobService {
         /// One is stored after a minute, and the others at once.
         RARELY_LATE,
 
-        /// One is stored after five minutes, when the lease of a [Worker] ends.
+        /// One is stored after five minutes, as when a lease ends.
         LEASED,
 
         /// One is never stored, and the others after 100 ms.
@@ -45,21 +44,6 @@ final class JobService {
 
         /// One is not stored, and answered with the second argument.
         REFUSED
-    }
-
-    /// Asks for a job as from a table of SQL.
-    static final class Worker {
-        private Worker() {}
-
-        public static void main(String... arguments) throws IOException, InterruptedException {
-            Thread.sleep(500);
-            try (var socket = new Socket("api", 8080)) {
-                socket.getOutputStream()
-                        .write(
-                                "SELECT id FROM jobs FOR UPDATE SKIP LOCKED"
-                                        .getBytes(StandardCharsets.UTF_8));
-            }
-        }
     }
 
     private final List<String> storedIds = new CopyOnWriteArrayList<>();

@@ -31,21 +31,13 @@ class MissingWritesTest {
             Behaviour behaviour, String refusal, String clients, String write) {
         return InlineRuns.scenario(
                 """
-                programs: { api: { main: %s, arguments: [%s, '%s'] }%s }
+                programs: { api: { main: %s, arguments: [%s, '%s'] } }
                 clients: { client: { http: { hosts: api }, write: { post: /, body: $id, %s }, list: { get: / } }, %s }
                 phases: { chaos: 3s, quiet: 1s, verify: 8s }
                 faults: [{ at: 2s, for: 100ms, pause: { nodes: [api] } }]
                 expect: { always: [at-least-once] }
                 """,
-                JobService.class.getName(),
-                behaviour,
-                refusal,
-                behaviour == Behaviour.LEASED || clients.contains("lease")
-                        ? ", worker: { main: %s }"
-                                .formatted(JobService.Worker.class.getName().replace("$", "$$"))
-                        : "",
-                write,
-                clients);
+                JobService.class.getName(), behaviour, refusal, write, clients);
     }
 
     private static Run run(Behaviour behaviour, String clients) {
@@ -62,7 +54,8 @@ class MissingWritesTest {
                     LATE        | settleWithin: 10s | 1 | lost: still absent after 18.000s of final reads (clients.settleWithin
                     RARELY_LATE | ''                | 1 | set clients.settleWithin to wait for them
                     RARELY_LATE | settleWithin: 70s | 0 | 1 write arrived late
-                    LOST        | ''                | 1 | lost: still absent after 128.000s
+                    LOST        | ''                | 3 | overdue: not stored in 128.000s
+                    LOST        | settleWithin: 2m  | 1 | lost: still absent after 128.000s
                     STUCK       | ''                | 3 | the service is stuck
                     BACKLOG     | ''                | 3 | did not appear in time
                     """)

@@ -3,7 +3,6 @@ package io.faultline.scenario.program.judge;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
 import io.faultline.model.RecordCopier;
-import io.faultline.model.history.DueRedeliveries;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.FaultTookEffect;
@@ -146,7 +145,7 @@ final class MissingWrites {
             return asLiveness(
                     result.withFinding(
                             result.finding()
-                                    + "; overdue: not stored in %s of final reads, so lost or still leased to a worker; state clients.lease to tell which"
+                                    + "; overdue: not stored in %s of final reads, so lost or still queued; to tell which, state a deadline in clients.settleWithin, or a job queue's lease in clients.lease"
                                             .formatted(waited)));
         }
         return result.withFinding(
@@ -158,14 +157,11 @@ final class MissingWrites {
                                         .formatted(waited)));
     }
 
-    /// Whether a queue may still hold the writes: it repeats deliveries after an unknown time, and
+    /// Whether a queue may still hold the writes: the service stores them in the background, and
     /// the scenario sets no deadline. Their absence then proves only that they are late.
     private boolean mayBeLeased() {
         var clients = Clients.in(run.scenario()).orElseThrow();
-        return hasDeferredWrites()
-                && clients.lease().isEmpty()
-                && clients.settleWithin().isEmpty()
-                && DueRedeliveries.hasGuesses(run.trace());
+        return hasDeferredWrites() && clients.lease().isEmpty() && clients.settleWithin().isEmpty();
     }
 
     private Optional<String> describeLateWrites() {
