@@ -39,6 +39,14 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
         String label() {
             return what.equals("partitions") ? "shards" : what;
         }
+
+        private String phrase() {
+            var share = after + " of " + before;
+            if (what.equals(VIRTUAL_TIME)) {
+                return share;
+            }
+            return share + " " + (before.equals("1") ? label().replaceFirst("s$", "") : label());
+        }
     }
 
     /// The scenario for a file in the working directory.
@@ -80,13 +88,7 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
     public String line() {
         return rows().stream()
                         .filter(row -> LINE.contains(row.what()))
-                        .map(row ->
-                                row.after()
-                                        + " of "
-                                        + row.before()
-                                        + (row.what().equals(VIRTUAL_TIME)
-                                                ? ""
-                                                : " " + row.label()))
+                        .map(Row::phrase)
                         .collect(Collectors.joining(", "))
                 + (shrunk.complete() ? "" : "; time budget exhausted, may not be minimal");
     }

@@ -90,6 +90,7 @@ class EntityShrinkTest {
 
         assertThat(shrunk.scenario().faults()).hasSize(2);
         assertThat(shrunk.yaml()).doesNotContain("every", "mode");
+        assertThat(new ShrinkReport(shrunk).line()).startsWith("2 occurrences of 1 fault,");
     }
 
     @Test
