@@ -18,6 +18,7 @@ final class ServedCalls {
     private boolean hasClients;
     private boolean hadWrites;
     private boolean hasFailures;
+    private boolean hasTriedToWrite;
     private boolean hasWritten;
     private int successes;
 
@@ -35,6 +36,7 @@ final class ServedCalls {
             if (call.toNanos() >= recovery.deadline.calmSince()) {
                 successes += call.isSuccess() ? 1 : 0;
                 hasFailures |= !call.isSuccess() && !call.isUnfinished();
+                hasTriedToWrite = hasTriedToWrite || call.isWrite();
                 hasWritten = hasWritten || call.isSuccess() && call.isWrite();
             }
         }
@@ -65,12 +67,12 @@ final class ServedCalls {
                 Watched.since(
                         new SimTime(recovery.deadline.calmSince()), successes, "successful call");
         if (hadWrites && !hasWritten) {
+            var advice = hasTriedToWrite ? "" : "; keep writing to check writes too";
             return Optional.of(
                     Judgement.held(
                             CheckKind.READ_PROGRESS.idWithoutKey(),
                             Concern.LIVENESS,
-                            "no write succeeded %s; keep writing to check writes too"
-                                    .formatted(since),
+                            "no write succeeded " + since + advice,
                             watched));
         }
         return Optional.of(

@@ -115,7 +115,9 @@ class EntityChecksTest {
     @Test
     void aClientThatOnlyReadsAfterTheFaultShowsOnlyTheRecoveryOfReads() {
         assertThat(result(register("none").fault(CRASH).run(), "reads make progress").finding())
-                .startsWith("no write succeeded after the last fault");
+                .isEqualTo(
+                        "no write succeeded after the last fault; keep writing to check writes"
+                                + " too");
     }
 
     @Test

@@ -287,11 +287,9 @@ public class DeclaredClientsTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void aRunIsViolatedIfNoWriteSucceedsAfterTheWarmup() {
+    void aRunIsInconclusiveIfAllWritesAfterTheWarmupAreRefused() {
         var run = runOrders(Flaw.TAKES_ONE_ORDER);
-        assertThat(judgement(run, "clients make progress").answer())
-                .as(run::summary)
-                .isEqualTo(Answer.VIOLATED);
+        assertThat(run.summary()).startsWith("INCONCLUSIVE").doesNotContain("keep writing");
         assertThat(judgement(run, "clients changed the state").finding())
                 .startsWith("buyer: no write succeeded after the warm-up");
     }

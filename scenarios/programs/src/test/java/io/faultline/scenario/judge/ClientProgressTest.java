@@ -144,7 +144,7 @@ class ClientProgressTest {
                 .contains("clients make progress");
         var stuck = run("stale-lock", DECLARED_CLIENT, Map.of());
         assertThat(stuck.held()).as(stuck::summary).isFalse();
-        assertThat(stuck.summary()).contains("had no successful write");
+        assertThat(stuck.summary()).contains("client did not recover");
     }
 
     @Test
@@ -158,7 +158,7 @@ class ClientProgressTest {
                                 "{ chaos: 80s, quiet: 70s }",
                                 "faults",
                                 "[{ at: 5s, for: 72s, isolation: { nodes: [server] } }]"));
-        assertThat(run.mustHold().summary()).containsPattern("without a fault: 5\\d\\.");
+        assertThat(run.mustHold().summary()).containsPattern("longest outage 12\\d\\.");
     }
 
     @ParameterizedTest
