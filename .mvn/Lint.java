@@ -40,7 +40,6 @@ class Lint {
         settings.setDefaultLanguageVersion(JavaLanguageModule.getInstance().getVersion("25"));
         settings.setSourceEncoding(StandardCharsets.UTF_8);
         settings.setIgnoreIncrementalAnalysis(true);
-        settings.setThreads(1); // Maven compiles meanwhile.
         settings.addRuleSet(".mvn/lint.xml");
         try (var pmd = PmdAnalysis.create(settings)) {
             files.forEach(pmd.files()::addFile);
