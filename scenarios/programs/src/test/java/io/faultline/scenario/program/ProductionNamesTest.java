@@ -114,7 +114,7 @@ class ProductionNamesTest {
                         Source.of(Path.of("../docs/examples/applications/wiremock/charges.yaml")));
 
         assertThat(charges.run().summary())
-                .startsWith("VIOLATED (SAFETY)")
+                .startsWith("VIOLATED (SAFETY, LIVENESS)  charges: never assertion-failed")
                 .contains("was charged twice");
         charges.with("fixed", "true").run().mustHold();
     }
