@@ -110,6 +110,26 @@ class UnplannedExitTest {
                 .mustHold();
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, true", "3, false"})
+    void aJobThatOthersWaitForIsNotDownOnceItHasSucceeded(int code, boolean holds) {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs:
+                          job: { main: %1$s, arguments: [sleep 100, exit %2$s] }
+                          app:
+                            main: %1$s
+                            arguments: [sleep 900000]
+                            depends_on: [{ program: job, condition: service_completed_successfully }]
+                        phases: { chaos: 2s }
+                        expect: { never: [uncaught-exception] }
+                        """,
+                        ScriptedProgram.class.getName(), code);
+
+        assertThat(result.verdict().exitCode() == 0).as("%s", result.verdict()).isEqualTo(holds);
+    }
+
     @Test
     void aSignalThatEndsAChildProcessIsUnplanned() {
         ServerScenarios.assumeSupervisorAvailable();
