@@ -76,7 +76,7 @@ WAITS_AFTER_PAUSE     | arrivals: regular | 0 | no write was lost
 TOO_SLOW              | concurrency: 4    | 0 | no write was lost
 TOO_SLOW              | arrivals: regular | 3 | did not appear in time
 REDELIVERING          | arrivals: regular | 3 | did not appear in time
-FEW_STUCK_AFTER_PAUSE | arrivals: regular | 1 | lost
+FEW_STUCK_AFTER_PAUSE | arrivals: regular | 3 | overdue
 """)
     void everyWriteMustBecomeVisibleInTime(Worker worker, String load, int exitCode, String words) {
         assertEnds(run(worker, load, PAUSE, NO_LOSS), exitCode, words);
