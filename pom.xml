@@ -55,6 +55,8 @@
     <!-- Long ones gain from C2 if it compiles later, inlines less and skips most loop optimisations. So does javac inside Maven (.mvn/jvm.config). -->
     <test.jit.long>-XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000 -XX:Tier3BackEdgeThreshold=10000 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=120000 -XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5 -XX:-UseSuperWord</test.jit.long>
     <test.memory>-XX:+UseParallelGC -XX:MetaspaceSize=256m ${jvm.pages}</test.memory>
+    <!-- The launcher's layout of objects. It makes the tests about a tenth faster, since they allocate much. -->
+    <test.layout>-XX:+UseCompactObjectHeaders</test.layout>
     <!-- The default of the JVM, since an argument cannot be empty. The profile huge-pages changes it. -->
     <jvm.pages>-XX:-UseLargePages</jvm.pages>
     <!-- The profile maven-on-jdk-25 changes these two. -->
@@ -307,7 +309,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jit} ${test.memory} -Xmx3g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>${test.jit} ${test.memory} ${test.layout} -Xmx3g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</argLine>
           <!-- Two classes at a time in one JVM, which compiles the hot code once for both. A test that changes what the whole JVM has, such as the locale, is @Isolated. -->
           <properties>
             <configurationParameters>

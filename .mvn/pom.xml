@@ -70,7 +70,13 @@
               <executable>${java.executable}</executable>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
+                <!-- It runs long enough for C2, if that compiles late and inlines little. -->
+                <argument>-XX:Tier4InvocationThreshold=15000</argument>
+                <argument>-XX:Tier4CompileThreshold=45000</argument>
+                <argument>-XX:FreqInlineSize=60</argument>
+                <argument>-XX:MaxInlineLevel=6</argument>
+                <argument>-XX:InlineSmallCode=1000</argument>
+                <argument>-XX:+UseCompactObjectHeaders</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-Xms768m</argument>
                 <argument>${jvm.pages}</argument>

@@ -1,5 +1,7 @@
 package io.faultline.scenario;
 
+import static io.faultline.report.PageOrder.inOrder;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.reference.ScenarioPage;
@@ -30,7 +32,8 @@ class ScenarioPageTest {
                         """);
 
         assertThat(page)
-                .containsSubsequence("<h5>east</h5>", "<b>n0</b>", "<h5>west</h5>", "<b>n2</b>")
+                .containsPattern(
+                        inOrder("<h5>east</h5>", "<b>n0</b>", "<h5>west</h5>", "<b>n2</b>"))
                 .contains("up\nserves buckets ", "shards &amp; &lt;places&gt;")
                 .doesNotContain("Worst moment");
     }

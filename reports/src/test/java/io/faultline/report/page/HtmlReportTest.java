@@ -1,6 +1,7 @@
 package io.faultline.report.page;
 
 import static io.faultline.report.Golden.assertGolden;
+import static io.faultline.report.PageOrder.inOrder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,19 +56,20 @@ class HtmlReportTest {
     @Test
     void theTimelinePrecedesTheExpectations() throws IOException {
         assertThat(markup(RESULT))
-                .containsSubsequence(
-                        "<h2 id=\"when\"", "<details class=\"fold\" id=\"expectations\"");
+                .containsPattern(
+                        inOrder("<h2 id=\"when\"", "<details class=\"fold\" id=\"expectations\""));
     }
 
     @Test
     void theBannerIsFollowedByTheCommandsAndTheOverview() throws IOException {
         assertThat(markup(RESULT))
-                .containsSubsequence(
-                        "</header>",
-                        "faultline explain ",
-                        "faultline run ",
-                        "id=\"failure-overview\"",
-                        "<h2");
+                .containsPattern(
+                        inOrder(
+                                "</header>",
+                                "faultline explain ",
+                                "faultline run ",
+                                "id=\"failure-overview\"",
+                                "<h2"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.faultline.report.page;
 
+import static io.faultline.report.PageOrder.inOrder;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.cluster.NetworkPartitionState;
@@ -159,10 +161,11 @@ class ProgramReportTest {
                                 ProgramTrace.withDuplicatedWrite()
                                         .applyCheck(DURABILITY_CHECK)
                                         .writeReport(directory)))
-                .containsSubsequence(
-                        "<h2 id=\"witness\"",
-                        "<h2 id=\"when\"",
-                        "<details class=\"fold\" id=\"output\"");
+                .containsPattern(
+                        inOrder(
+                                "<h2 id=\"witness\"",
+                                "<h2 id=\"when\"",
+                                "<details class=\"fold\" id=\"output\""));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.faultline.scenario.search;
 
+import static io.faultline.report.PageOrder.inOrder;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.Probability;
@@ -53,12 +55,13 @@ class SearchPageTest {
         var page = new SearchPage(report, Optional.empty(), Optional.empty()).html();
 
         assertThat(page)
-                .containsSubsequence(
-                        "Violated: never suspicion-withdrawn",
-                        "</header>",
-                        "Failures</h2>",
-                        "<details class=\"fold\" id=\"impact\">",
-                        "<dt>Seeds</dt>");
+                .containsPattern(
+                        inOrder(
+                                "Violated: never suspicion-withdrawn",
+                                "</header>",
+                                "Failures</h2>",
+                                "<details class=\"fold\" id=\"impact\">",
+                                "<dt>Seeds</dt>"));
         assertThat(page + report.text()).doesNotContain("←");
         assertThat(report.json()).contains("never suspicion-withdrawn ← status-changed");
     }

@@ -1,5 +1,7 @@
 package io.faultline.scenario.cli;
 
+import static io.faultline.report.PageOrder.inOrder;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
@@ -61,7 +63,8 @@ class BriefOutputTest {
                 .doesNotContain("Causes and effects");
         assertThat(results.resolve("explain.html"))
                 .content()
-                .containsSubsequence("What stops it", "topology.zones=3", "Causes and effects");
+                .containsPattern(
+                        inOrder("What stops it", "topology.zones=3", "Causes and effects"));
         assertThat(results.resolve("explain.json"))
                 .content()
                 .contains("\"counterfactual\"", "\"mechanism\"", "\"proposals\"");

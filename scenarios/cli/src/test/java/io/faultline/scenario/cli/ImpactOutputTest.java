@@ -1,5 +1,7 @@
 package io.faultline.scenario.cli;
 
+import static io.faultline.report.PageOrder.inOrder;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.campaign.Fields;
@@ -41,7 +43,7 @@ class ImpactOutputTest {
     void aRunShowsTheImpactDirectlyBelowTheVerdict() throws IOException {
         assertThat(run("run DIR/dark.yaml --out DIR/run").lines().skip(3).findFirst())
                 .contains("  zone-outage z1 for 20s  no        when fault ends  2 of 6  20s");
-        assertThat(read("run/report.html")).containsSubsequence("</header>", "zone-outage z1");
+        assertThat(read("run/report.html")).containsPattern(inOrder("</header>", "zone-outage z1"));
         assertThat(Fields.read(read("run/result.json")).fields("impact").number("longestOutage"))
                 .isEqualTo(20_000_000_000L);
     }

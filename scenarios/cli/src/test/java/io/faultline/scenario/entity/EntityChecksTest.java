@@ -1,5 +1,6 @@
 package io.faultline.scenario.entity;
 
+import static io.faultline.report.PageOrder.inOrder;
 import static io.faultline.scenario.entity.EntityRuns.result;
 import static io.faultline.scenario.entity.EntityRuns.scenario;
 
@@ -257,13 +258,14 @@ class EntityChecksTest {
                         page.indexOf("<h2 id=\"sequence\""), page.indexOf("<h2 id=\"when\""));
         assertThat(diagram)
                 .hasSizeLessThan(100_000)
-                .containsSubsequence(
-                        "c1 to e1: write(value=&quot;&lt;b&gt;7&lt;/b&gt;&quot;)",
-                        "steps omitted",
-                        "node e1 crashes",
-                        "loses its unsynced writes",
-                        "receiver down",
-                        "<dt>hasRestarted</dt><dd>true</dd>");
+                .containsPattern(
+                        inOrder(
+                                "c1 to e1: write(value=&quot;&lt;b&gt;7&lt;/b&gt;&quot;)",
+                                "steps omitted",
+                                "node e1 crashes",
+                                "loses its unsynced writes",
+                                "receiver down",
+                                "<dt>hasRestarted</dt><dd>true</dd>"));
         assertThat(page).doesNotContain("<b>7");
     }
 
@@ -295,12 +297,13 @@ class EntityChecksTest {
                         .fault("{ during: 0s..9s, message-delay: { extra: 140ms } }")
                         .run();
         assertThat(Files.readString(new HtmlReport().write(run.result(), folder)))
-                .containsSubsequence(
-                        "fault 0 begins",
-                        "message-delay: { extra: 140ms }",
-                        "e2 to e1: vote",
-                        "e3 to e1: vote",
-                        "e4 to e1: vote");
+                .containsPattern(
+                        inOrder(
+                                "fault 0 begins",
+                                "message-delay: { extra: 140ms }",
+                                "e2 to e1: vote",
+                                "e3 to e1: vote",
+                                "e4 to e1: vote"));
     }
 
     static class ByteClient extends NodeEntity {

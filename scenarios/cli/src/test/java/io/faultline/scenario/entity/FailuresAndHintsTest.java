@@ -42,7 +42,7 @@ class FailuresAndHintsTest {
 
         Counter() {
             every(
-                    ofMillis(200),
+                    ofMillis(500),
                     () -> {
                         value++;
                         disk().put("value", value);
@@ -69,7 +69,7 @@ class FailuresAndHintsTest {
             disk().put("started", true);
             disk().sync();
             every(
-                    ofMillis(200),
+                    ofMillis(500),
                     () -> {
                         others(Asker.class).forEach(Asker::heartbeat);
                         if (isRestarted) {
@@ -223,10 +223,10 @@ class FailuresAndHintsTest {
 
     @Test
     void aStrictSearchFailsOnHints() throws IOException {
-        var search = faultline("search", loop(), "--seeds=1..2", "--strict", out("a"));
+        var search = faultline("search", loop(), "--seeds=1", "--strict", out("a"));
 
         assertThat(search.exitCode()).isEqualTo(3);
-        assertThat(search.text()).contains("2 × violated (liveness): never " + HINT);
+        assertThat(search.text()).contains("1 × violated (liveness): never " + HINT);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.faultline.scenario.cli;
 
+import static io.faultline.report.PageOrder.inOrder;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.campaign.Fields;
@@ -324,8 +326,8 @@ class ExplainProgramsTest {
 
         assertThat(directory.resolve("run/report.html"))
                 .content()
-                .containsSubsequence(
-                        "Thread dumps at 11.000s", "App.idle(", "ServerSocket.accept(");
+                .containsPattern(
+                        inOrder("Thread dumps at 11.000s", "App.idle(", "ServerSocket.accept("));
     }
 
     @Test
