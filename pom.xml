@@ -50,12 +50,13 @@
     <!-- Tests tagged slow run only in a validation part, except for a slow class's quick cases. -->
     <slow.tests>slow &amp; !quick</slow.tests>
     <excludedGroups>extended | (${slow.tests})</excludedGroups>
-    <!-- Short test runs finish before C2 compilation pays off. -->
-    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit>
+    <!-- Short test runs, and those that spread over much code, finish before C2 compilation pays off. They gain a tenth if C1 compiles early. -->
+    <test.jit.short>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.1 -XX:ReservedCodeCacheSize=256m</test.jit.short>
+    <test.jit>${test.jit.short}</test.jit>
     <!-- Long ones gain from C2 if it compiles later, inlines less and skips most loop optimisations. So does javac inside Maven (.mvn/jvm.config). -->
     <test.jit.long>-XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000 -XX:Tier3BackEdgeThreshold=10000 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=120000 -XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5 -XX:-UseSuperWord</test.jit.long>
     <test.memory>-XX:+UseParallelGC -XX:MetaspaceSize=256m ${jvm.pages}</test.memory>
-    <!-- The launcher's layout of objects. It makes the tests about a tenth faster, since they allocate much. -->
+    <!-- The launcher's layout of objects. It makes the tests about a tenth faster, since they allocate much. Maven has it too, if its JDK knows the option. -->
     <test.layout>-XX:+UseCompactObjectHeaders</test.layout>
     <!-- The default of the JVM, since an argument cannot be empty. The profile huge-pages changes it. -->
     <jvm.pages>-XX:-UseLargePages</jvm.pages>

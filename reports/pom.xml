@@ -41,7 +41,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-XX:TieredStopAtLevel=1 ${test.memory} ${test.layout} -Xmx2g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
+          <argLine>${test.jit.short} ${test.memory} ${test.layout} -Xmx2g --add-exports java.base/jdk.internal.vm=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <!-- Tests of other modules' pages use the browser of these tests. -->

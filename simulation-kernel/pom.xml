@@ -41,7 +41,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Some of its tests look at all that a JVM has. -->
-          <forkCount>2</forkCount>
           <properties combine.self="override"/>
         </configuration>
         <executions>
@@ -50,7 +49,7 @@
             <id>without-options</id>
             <goals><goal>test</goal></goals>
             <configuration>
-              <argLine>-XX:TieredStopAtLevel=1 ${test.memory} -Xmx2g</argLine>
+              <argLine>${test.jit.short} ${test.memory} -Xmx2g</argLine>
               <reportsDirectory>${project.build.directory}/surefire-reports/without-options</reportsDirectory>
               <excludes>
                 <exclude>io/faultline/kernel/random/**</exclude>

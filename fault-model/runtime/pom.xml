@@ -27,9 +27,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m ${test.memory} -Xmx2g @../jvm/target/jdk/options</argLine>
+          <argLine>${test.jit.short} ${test.memory} -Xmx2g @../jvm/target/jdk/options</argLine>
           <!-- Such a JVM runs one simulation at a time. -->
-          <forkCount>2</forkCount>
           <properties combine.self="override"/>
         </configuration>
       </plugin>

@@ -12,10 +12,6 @@
   <artifactId>faultline-cli</artifactId>
   <description>The command line and the JUnit extension</description>
 
-  <properties>
-    <test.jit>${test.jit.long}</test.jit>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-core</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

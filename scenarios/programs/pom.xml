@@ -12,10 +12,6 @@
   <artifactId>faultline-programs</artifactId>
   <description>Unmodified programs as a kind of system: Compose, services, clients, and init for projects</description>
 
-  <properties>
-    <test.jit>${test.jit.long}</test.jit>
-  </properties>
-
   <!-- Not in the parent, where it would also replace the Jackson 2 that Spark needs. -->
   <dependencyManagement>
     <dependencies>
