@@ -40,6 +40,10 @@
               <executable>${java.executable}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:CompileThresholdScaling=0.3</argument>
+                <argument>-Xms512m</argument>
+                <argument>${jvm.pages}</argument>
+                <argument>-XX:+UseCompactObjectHeaders</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>--class-path</argument>
                 <classpath/>

@@ -100,6 +100,8 @@ public class TranscriptTest {
                         List.of(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "-XX:TieredStopAtLevel=1",
+                                "-XX:CompileThresholdScaling=0.1",
+                                "-XX:+UseCompactObjectHeaders",
                                 "-XX:+UseParallelGC",
                                 "--add-exports",
                                 "java.base/jdk.internal.vm=ALL-UNNAMED",
