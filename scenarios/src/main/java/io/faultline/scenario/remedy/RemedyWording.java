@@ -41,7 +41,7 @@ public record RemedyWording(Remedies remedies, String replay) {
 
     public String effect(Proposal proposal) {
         var text =
-                "prevents it on "
+                "prevents it with these faults on "
                         + Quantity.count(proposal.seeds(), "fresh seed")
                         + proposal.measured().stream()
                                 .map("; "::concat)
@@ -103,7 +103,7 @@ public record RemedyWording(Remedies remedies, String replay) {
                 remedies.unconfirmed(),
                 lines);
         addNames(
-                "prevent it with this seed, but do not hold otherwise: ",
+                "these prevent it with this seed, but not with others: ",
                 remedies.refuted(),
                 lines);
         var effort = remedies.effort();

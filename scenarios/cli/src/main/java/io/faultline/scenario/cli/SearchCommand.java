@@ -92,10 +92,10 @@ final class SearchCommand extends Subcommand {
     @Option(
             names = "--guided",
             description =
-                    "For programs with random faults: tries each fault at each kind of call, aims"
-                        + " faults at the log lines, file operations and connections of earlier"
-                        + " runs, and varies the runs that reached new coverage. Each failure is"
-                        + " written as a scenario file.")
+                    "For programs and entities with random faults: tries each fault at each kind of"
+                        + " call, aims faults at the log lines, file operations and connections of"
+                        + " earlier runs, and varies the runs that reached new coverage. Each"
+                        + " failure is written as a scenario file.")
     private boolean guided;
 
     @Option(
